@@ -50,7 +50,7 @@ final class ClientRuntime {
     private final Pause pause;
     private final RenewedCredentials credentials;
     private final TokenKeeper tokenKeeper;
-    private final DeniedItems deniedItems;
+    private final @Nullable DeniedItems deniedItems;
     private @Nullable Future<?> tokenChecks;
     private volatile boolean closed;
 
@@ -76,7 +76,7 @@ final class ClientRuntime {
         credentials = new RenewedCredentials(settings.credentials);
         Session once = new Session(requests, credentials, settings.namespace, Consistency.LOCAL, Duration.ZERO);
         tokenKeeper = new TokenKeeper(once, credentials, clock, lastGood::reseal);
-        deniedItems = new DeniedItems(once, scheduler, random, settings.isolateDeniedItems);
+        deniedItems = settings.isolateDeniedItems ? new DeniedItems(once, scheduler, random) : null;
         Dispatcher dispatcher = new Dispatcher(listeners);
         stream = new WatchStream<>(settings, credentials, transport, addresses, floor, scheduler,
                 dispatcher, changes -> new Subscriptions(dispatcher, lastGood, settings.configClient,
@@ -213,7 +213,9 @@ final class ClientRuntime {
         List.copyOf(keepers).forEach(InstanceKeeper::close);
         List.copyOf(unhealthyKeepers).forEach(UnhealthyInstanceKeeper::close);
         keyStreams.forEach(WatchStream::close);
-        deniedItems.close();
+        if (deniedItems != null) {
+            deniedItems.close();
+        }
         stream.close();
         stream.followed().logLevels().ifPresent(LogLevelReceiver::close);
         listeners.shutdown();

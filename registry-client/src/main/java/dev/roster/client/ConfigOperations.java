@@ -133,8 +133,7 @@ public interface ConfigOperations {
      * that the server lacks are sent, and nothing is written if nothing is new.
      *
      * @param application the name of the caller's own service and item
-     * @throws RosterRejectedException with {@code invalid-argument}, with {@code conflict} if a quota is used up, or with
-     *     status 404 by a server before 0.2.0
+     * @throws RosterRejectedException with {@code invalid-argument}, or with {@code conflict} if a quota is used up
      */
     void supplyMetadata(String application, PropertyMetadata metadata);
 

@@ -1,12 +1,10 @@
 package dev.roster.client;
 
 import dev.roster.api.config.DeliveryReportRequest;
-import dev.roster.api.config.ItemDeliveryRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -25,9 +23,6 @@ import org.slf4j.LoggerFactory;
  * second of a change (with jitter, so that thousands of applications do not report at once), when health has changed
  * (checked every ten seconds), when the watch stream moves to another member, and every minute. While the server is
  * unreachable, it is tried again whenever a report is due. Thread-safe; no method blocks.
- *
- * <p>An older server rejects fields that it does not know. It gets the report again without them, and the full form
- * is tried again with another member or after ten minutes.
  */
 public final class ConfigReporter implements AutoCloseable {
 
@@ -39,9 +34,6 @@ public final class ConfigReporter implements AutoCloseable {
 
     /** How often a report is repeated: the server forgets those that are three minutes old. */
     static final Duration REPEAT = Duration.ofMinutes(1);
-
-    /** How long reports keep an older form after a member has rejected the full one. */
-    static final Duration OLD_FORM = Duration.ofMinutes(10);
 
     private static final Duration SHORTEST_DELAY = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(ConfigReporter.class);
@@ -55,11 +47,9 @@ public final class ConfigReporter implements AutoCloseable {
     private final Consumer<ConfigReporter> onClose;
     private final AtomicBoolean waiting = new AtomicBoolean();
 
-    /** By namespace, what was told last and when. Guarded by this, as are the next three. */
+    /** By namespace, what was told last and when. Guarded by this, as is the next. */
     private final Map<String, Told> told = new HashMap<>();
     private boolean failing;
-    private int acceptedForm;
-    private Instant oldFormUntil = Instant.MIN;
     private volatile @Nullable Future<?> task;
     private volatile boolean moved;
     private volatile boolean closed;
@@ -132,7 +122,6 @@ public final class ConfigReporter implements AutoCloseable {
         if (moved) {
             moved = false;
             told.clear();
-            oldFormUntil = Instant.MIN;
         }
         try {
             source.reports().forEach(this::tell);
@@ -148,7 +137,7 @@ public final class ConfigReporter implements AutoCloseable {
             return;
         }
         try {
-            sendInAcceptedForm(namespace, report, now);
+            send(namespace, report);
             told.put(namespace, new Told(report, now));
             failing = false;
         } catch (RosterRejectedException e) {
@@ -158,46 +147,6 @@ public final class ConfigReporter implements AutoCloseable {
         } catch (RosterException e) {
             failed(e);
         }
-    }
-
-    private void sendInAcceptedForm(String namespace, DeliveryReportRequest report, Instant now) {
-        List<DeliveryReportRequest> forms = List.of(report, withoutRevisions(report), inOldForm(report));
-        int first = now.isBefore(oldFormUntil) ? acceptedForm : 0;
-        int form = first;
-        while (true) {
-            try {
-                send(namespace, forms.get(form));
-                break;
-            } catch (RosterRejectedException e) {
-                form = forms.lastIndexOf(forms.get(form)) + 1;
-                if (e.problem().status() != 400 || form == forms.size()) {
-                    throw e;
-                }
-                LOG.debug("Reporting in an older form: {}", e.getMessage());
-            }
-        }
-        if (form != first) {
-            acceptedForm = form;
-            oldFormUntil = now.plus(OLD_FORM);
-        }
-    }
-
-    private static DeliveryReportRequest withoutRevisions(DeliveryReportRequest report) {
-        List<ItemDeliveryRequest> items = report.items();
-        return items == null
-                ? report
-                : new DeliveryReportRequest(report.application(), report.healthy(),
-                        items.stream().map(item -> new ItemDeliveryRequest(item.name(), item.fetchedVersion(),
-                                item.appliedVersion(), item.errors(), item.properties())).toList(),
-                        report.service(), report.instance());
-    }
-
-    private static DeliveryReportRequest inOldForm(DeliveryReportRequest report) {
-        List<ItemDeliveryRequest> items = report.items();
-        return new DeliveryReportRequest(report.application(), report.healthy(), items == null
-                ? null
-                : items.stream().map(item -> new ItemDeliveryRequest(item.name(), item.fetchedVersion(),
-                        item.appliedVersion(), item.errors())).toList());
     }
 
     private void send(String namespace, DeliveryReportRequest report) {

@@ -2,7 +2,6 @@ package dev.roster.client;
 
 import dev.roster.api.Problem;
 import dev.roster.api.watch.ConfigState;
-import dev.roster.routing.RoutingRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,23 +13,20 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Keeps configuration items that the client may not read out of the stream. The server denies a whole stream for one
- * such item, and names it only in prose. So each item is read by itself, which works with servers of every version, and
- * a denied one is read again from time to time until it is allowed. The same goes for an item that it cannot decrypt.
+ * such item, and names it only in prose. So each item is read by itself, and a denied one is read again from time to
+ * time until it is allowed. The same goes for an item that it cannot decrypt.
  */
 final class DeniedItems {
     private static final Logger LOG = LoggerFactory.getLogger(DeniedItems.class);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
-    private static final Duration LONGEST_PAUSE_FOR_RULES = Duration.ofMinutes(1);
 
     private final Session session;
     private final ScheduledExecutorService scheduler;
     private final RandomGenerator random;
-    private final boolean allItems;
     private volatile boolean closed;
 
     /** The last denial of the stream that no item explained, so that it does not cost a request per item each time. */
@@ -42,10 +38,8 @@ final class DeniedItems {
      * Creates it.
      *
      * @param session has the credentials of the stream
-     * @param allItems false to isolate only routing rules, which an older server denies to readers of their service
      */
-    DeniedItems(Session session, ScheduledExecutorService scheduler, RandomGenerator random, boolean allItems) {
-        this.allItems = allItems;
+    DeniedItems(Session session, ScheduledExecutorService scheduler, RandomGenerator random) {
         this.session = session;
         this.scheduler = scheduler;
         this.random = random;
@@ -77,24 +71,18 @@ final class DeniedItems {
     private boolean isolate(Subscriptions subscriptions, List<WatchTarget<ConfigState>> items) {
         boolean found = false;
         for (WatchTarget<ConfigState> item : items) {
-            boolean rules = RoutingRules.serviceOf(item.key().name()).isPresent();
-            RosterRejectedException denial = allItems || rules ? read(item.key(), true) : null;
+            RosterRejectedException denial = read(item.key(), true);
             if (denial != null) {
-                LOG.atLevel(rules ? Level.INFO : Level.WARN).log(
+                LOG.warn(
                         "Access to configuration '{}' of namespace '{}' is denied. It is tried again, and other items are "
                                 + "not affected: {}",
                         item.key().name(), item.key().namespace(), denial.getMessage());
                 subscriptions.exclude(item, denial);
-                retryLater(subscriptions, item,
-                        new Backoff(FIRST_PAUSE, rules ? LONGEST_PAUSE_FOR_RULES : LONGEST_PAUSE, random));
+                retryLater(subscriptions, item, new Backoff(FIRST_PAUSE, LONGEST_PAUSE, random));
                 found = true;
             }
         }
         return found;
-    }
-
-    boolean isolatesAll() {
-        return allItems;
     }
 
     static boolean isUndecryptable(@Nullable Problem problem) {

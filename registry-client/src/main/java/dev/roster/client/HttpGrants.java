@@ -14,7 +14,6 @@ import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.Quota;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.Token;
-import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +55,7 @@ record HttpGrants(Session session) implements GrantOperations {
 
     @Override
     public HolderGrants putGrants(String namespace, String holder, GrantsRequest request) {
-        List<Grant> grants = request.grants();
-        // Members of earlier releases do not know the kind ALL.
-        var expanded = new GrantsRequest(grants == null ? null : Grant.expand(grants), request.revision());
-        return session.ask(Call.idempotent("PUT", holder(namespace, holder), expanded), HolderGrants.class);
+        return session.ask(Call.idempotent("PUT", holder(namespace, holder), request), HolderGrants.class);
     }
 
     @Override

@@ -129,6 +129,6 @@ public interface KeyOperations {
     /** Watches all keys with a prefix, as {@link #watch} does for one key. */
     KeyWatch watchAll(String prefix, @Nullable Long since, KeyListener listener);
 
-    /** Watches a key or prefix of any namespace and tree, such as Consul's. Older servers reject a target with a tree. */
+    /** Watches a key or prefix of any namespace and tree, such as Consul's. */
     KeyWatch watchTarget(KeyTarget target, @Nullable Long since, KeyListener listener);
 }

@@ -54,7 +54,7 @@ final class LastGoodFile implements LastGood {
     /**
      * What the file holds.
      *
-     * @param started the items as of the last start, where they differ from {@code configs}. Clients of 0.2.0 ignore it
+     * @param started the items as of the last start, where they differ from {@code configs}
      */
     record Content(List<ServiceInstances> services, List<ConfigState> configs, List<ConfigState> started) {
         Content {

@@ -216,7 +216,7 @@ final class LogLevelSchedule {
                     .levels();
             var unused = schedule(timer, () -> confirmed(sent, levels, sentAt), 0);
         } catch (RuntimeException e) {
-            // An older member rejects it, so every kind of failure is tried again.
+            // Every kind of failure is tried again, since the level stays pending without the report.
             LOG.debug("Temporary log levels could not be reported: {}", e.getMessage());
             synchronized (this) {
                 // The server drops an expired level by itself.

@@ -188,7 +188,7 @@ final class Subscriptions implements Followed {
     /** Without services the stream keeps failing, which tells a starting application to use its last good copy. */
     @Override
     public void isolateUndecryptable() {
-        if (deniedItems != null && deniedItems.isolatesAll() && !locked(services::isEmpty)) {
+        if (deniedItems != null && !locked(services::isEmpty)) {
             deniedItems.isolateUndecryptable(this);
         }
     }
@@ -196,7 +196,7 @@ final class Subscriptions implements Followed {
     /** A member that cannot decrypt a change masks it, and never sends it again. A snapshot fails until it can. */
     @Override
     public boolean needsSnapshot(WatchChange change) {
-        return deniedItems != null && deniedItems.isolatesAll()
+        return deniedItems != null
                 && change.configs().stream().filter(Subscriptions::isMasked).anyMatch(config -> locked(() -> {
                     WatchTarget<ConfigState> known = configs
                             .get(new WatchKey(Kind.CONFIG, config.namespace(), config.name()));

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one instance listed as unhealthy: reports it, sends heartbeats at a third of its time to live, and reports it
- * again when the server no longer has it. The report replaces a registration of the same id. If the report fails, as
- * with a server of 0.1.0, that registration is removed instead, and the report is tried again. Thread-safe.
+ * again when the server no longer has it. The report replaces a registration of the same id. If the report fails, that
+ * registration is removed instead, so that the instance gets no traffic, and the report is tried again. Thread-safe.
  */
 public final class UnhealthyInstanceKeeper implements AutoCloseable {
     /** Messages often contain times or counters, so a change of a message alone is written only this often. */

@@ -44,7 +44,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     /** So that within 5 s after the server is back, however long it was away, what has changed is known. */
     static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
 
-    /** The pause after a member has rejected a stream for log levels alone, as an older or a busy one does. */
+    /** The pause after a member has rejected a stream for log levels alone, as a busy one does. */
     private static final Duration STANDBY = Duration.ofMinutes(1);
 
     /** How long a reconnect waits for listeners before it asks for a snapshot instead of resuming. */

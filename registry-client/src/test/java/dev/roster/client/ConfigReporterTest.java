@@ -7,8 +7,6 @@ import dev.roster.api.config.BindingError;
 import dev.roster.api.config.ConfigClient;
 import dev.roster.api.config.DeliveryReportRequest;
 import dev.roster.api.config.ItemDeliveryRequest;
-import dev.roster.api.config.PropertyReport;
-import dev.roster.api.config.PropertyState;
 import dev.roster.client.StubServer.Answer;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,57 +104,6 @@ class ConfigReporterTest {
         scheduler.runDelayed();
 
         assertThat(server.asked()).hasSize(2);
-    }
-
-    @Test
-    void repeatsAReportInTheOldFormAndTriesTheNewOneAgainLater() {
-        Answer unknownField = Answer.problem(400, "invalid-argument", "");
-        ConfigReporter reporter = client.reportConfig("orders-1",
-                () -> Map.of("default", new DeliveryReportRequest("orders", true,
-                        List.of(new ItemDeliveryRequest("orders", version.incrementAndGet(), 1L, List.of(),
-                                List.of(new PropertyReport("limit", PropertyState.NEEDS_RESTART, null, 1)))),
-                        "orders", "127.0.0.1:8080")));
-
-        server.next(unknownField);
-        change(reporter);
-        change(reporter);
-        assertThat(forms()).containsExactly("new", "old", "old");
-
-        server.next(unknownField);
-        reporter.moved();
-        scheduler.runDelayed();
-        assertThat(forms()).endsWith("old", "new", "old").hasSize(5);
-
-        now.updateAndGet(time -> time.plus(ConfigReporter.OLD_FORM));
-        scheduler.runPeriodic();
-        change(reporter);
-        assertThat(forms()).endsWith("old", "new", "new").hasSize(7);
-    }
-
-    @Test
-    void keepsThePropertyStatesForAServerThatOnlyRejectsRevisions() {
-        Answer unknownField = Answer.problem(400, "invalid-argument", "");
-        ConfigReporter reporter = client.reportConfig("orders-1",
-                () -> Map.of("default", new DeliveryReportRequest("orders", true,
-                        List.of(new ItemDeliveryRequest("orders", version.incrementAndGet(), 1L, List.of(), List.of(),
-                                7L)),
-                        "orders", "127.0.0.1:8080")));
-        server.next(unknownField);
-        change(reporter);
-        change(reporter);
-        server.next(unknownField);
-        change(reporter);
-
-        assertThat(forms()).containsExactly("new", "new", "new", "new", "old");
-        assertThat(server.asked()).map(one -> one.body().contains("appliedRevision")).containsExactly(true, false,
-                false, false, false);
-    }
-
-    private List<String> forms() {
-        return server.asked().stream().map(one -> Stream.of("properties", "service", "instance")
-                .filter(one.body()::contains).count())
-                .map(fields -> fields == 0 ? "old" : fields == 3 ? "new" : "mixed")
-                .toList();
     }
 
     @Test

@@ -45,7 +45,7 @@ class LogLevelReceiverTest {
             stream = server.stream();
         }
         assertThat(stream.header("Roster-Log-Levels-For")).isEqualTo("default/orders/a");
-        assertThat(stream.request()).as("older servers reject unknown fields").doesNotContainIgnoringCase("level");
+        assertThat(stream.request()).as("only a header asks for them").doesNotContainIgnoringCase("level");
 
         stream.send("log-levels", 0, EVENT.replace("pending", "unheard-of")).send("log-levels", 0, EVENT);
 
@@ -55,7 +55,7 @@ class LogLevelReceiverTest {
     }
 
     @Test
-    void anOlderServersRejectionIsNoOutageAndDelaysNoSubscription() {
+    void aRejectionIsNoOutageAndDelaysNoSubscription() {
         server.watchAnswer(StubServer.Answer.problem(400, "invalid-argument", ""));
         receive();
         await().atMost(SOON).pollDelay(Duration.ofMillis(500)).until(() -> !server.asked().isEmpty());

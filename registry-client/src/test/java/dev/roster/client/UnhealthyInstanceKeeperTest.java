@@ -51,9 +51,9 @@ class UnhealthyInstanceKeeperTest {
     }
 
     @Test
-    void deregistersOnceFromAnOlderServerAndKeepsTrying() {
-        Answer unknown = Answer.problem(404, "not-found", "");
-        server.next(unknown).next(DONE).next(unknown);
+    void deregistersOnceIfTheReportIsRejectedAndKeepsTrying() {
+        Answer rejected = Answer.problem(400, "invalid-argument", "");
+        server.next(rejected).next(DONE).next(rejected);
         keep();
 
         assertBeginsWith(REPORT, DEREGISTER, REPORT, REPORT, RENEW);

@@ -35,7 +35,6 @@ final class CallReporter {
 
     private int ticks;
     private int pausedTicks;
-    private int oldFormTicks;
     private int ticksUntilWithoutInstance;
     private boolean wasUrgent;
     private boolean logged;
@@ -78,7 +77,6 @@ final class CallReporter {
     void tick() {
         boolean urgent = pending.keySet().stream().map(Version::service).anyMatch(hasCanary);
         ticks++;
-        oldFormTicks = Math.max(0, oldFormTicks - 1);
         if (pausedTicks > 0) {
             pausedTicks--;
             pending.clear();
@@ -95,7 +93,7 @@ final class CallReporter {
         }
     }
 
-    /** A separate report, because an older server rejects it, and must still get the calls that canaries need. */
+    /** A separate report, so that the first of these calls does not wait for the next regular one. */
     private void sendWithoutInstance() {
         Map<String, Integer> counts = new HashMap<>();
         withoutInstance.keySet().stream().distinct().limit(CallReportRequest.MAX_ENTRIES).toList()
@@ -117,7 +115,7 @@ final class CallReporter {
             Counts counts = Objects.requireNonNull(pending.remove(key));
             entries.add(new CallCountRequest(key.service(), key.version(), counts.errors,
                     Arrays.stream(counts.latencies, 0, counts.usedBuckets).boxed().toList(),
-                    counts.clientErrors == 0 || oldFormTicks > 0 ? null : counts.clientErrors));
+                    counts.clientErrors == 0 ? null : counts.clientErrors));
         }
         return new CallReportRequest(entries);
     }
@@ -126,15 +124,6 @@ final class CallReporter {
         try {
             server.accept(report);
         } catch (RosterRejectedException e) {
-            List<CallCountRequest> calls = Objects.requireNonNull(report.calls());
-            if (e.problem().status() == 400 && calls.stream().anyMatch(one -> one.clientErrors() != null)) {
-                // A server of 0.2.0 does not know that field.
-                oldFormTicks = TICKS_AFTER_REJECTION;
-                send(new CallReportRequest(calls.stream()
-                        .map(one -> new CallCountRequest(one.service(), one.version(), one.errors(), one.latencies()))
-                        .toList()));
-                return;
-            }
             LOG.atLevel(logged ? Level.DEBUG : Level.INFO).log(
                     "Roster does not accept call reports, so this application's calls count for no canary: {}",
                     e.getMessage());

@@ -71,15 +71,13 @@ final class ServedReporter {
         try {
             report();
         } catch (RosterRejectedException e) {
-            int status = e.problem().status();
-            LOG.atLevel(logged || status == 404 ? Level.DEBUG : Level.INFO).log(
+            LOG.atLevel(logged ? Level.DEBUG : Level.INFO).log(
                     "Roster does not accept reports of served requests, so they count for no rollout: {}",
                     e.getMessage());
             logged = true;
-            pausedUntil = now + switch (status) {
+            pausedUntil = now + switch (e.problem().status()) {
                 case 403 -> TICKS_AFTER_DENIAL;
-                // A member of 0.2.0 lacks the route. Failures must not go unseen for long after its upgrade.
-                case 404, 429 -> DEFAULT_TICKS;
+                case 429 -> DEFAULT_TICKS;
                 default -> MAX_TICKS;
             };
         } catch (RuntimeException e) {

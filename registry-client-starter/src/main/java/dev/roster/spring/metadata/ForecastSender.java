@@ -17,8 +17,8 @@ final class ForecastSender implements Runnable {
     private static final Duration REPEAT = Duration.ofMinutes(5);
     private static final Duration AFTER_REJECTION = Duration.ofHours(1);
 
-    /** The statuses of an invalid forecast, missing rights, an older server and a full quota. */
-    private static final Set<Integer> LASTING = Set.of(400, 403, 404, 405, 409, 413);
+    /** The statuses of an invalid forecast, missing rights and a full quota. */
+    private static final Set<Integer> LASTING = Set.of(400, 403, 409, 413);
 
     private final Supplier<ForecastRequest> forecast;
     private final Consumer<ForecastRequest> server;

@@ -20,9 +20,6 @@ final class MetadataSender implements Runnable {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(10);
     private static final Duration RARE_RETRY = Duration.ofHours(1);
 
-    /** The statuses of a server that does not have the routes yet. */
-    private static final Set<Integer> OLDER_SERVER = Set.of(404, 405);
-
     /** The statuses that the same metadata and token would get again. */
     private static final Set<Integer> FINAL = Set.of(400, 403, 413);
     private static final int QUOTA_USED_UP = 409;
@@ -79,8 +76,7 @@ final class MetadataSender implements Runnable {
                     LOG.debug("Property metadata will be sent to Roster later: {}", e.getMessage());
                 }
                 quotaLogged |= status == QUOTA_USED_UP;
-                boolean rarely = OLDER_SERVER.contains(status) || status == QUOTA_USED_UP;
-                if (FINAL.contains(status) || !pause(rarely ? RARE_RETRY : backoff)) {
+                if (FINAL.contains(status) || !pause(status == QUOTA_USED_UP ? RARE_RETRY : backoff)) {
                     return;
                 }
                 backoff = Duration.ofSeconds(Math.min(backoff.toSeconds() * 2, RARE_RETRY.toSeconds()));

@@ -95,7 +95,7 @@ final class InstanceReporter implements SmartLifecycle {
                 sendAgainIn(REPEAT, false);
             }
         } catch (RosterRejectedException e) {
-            // An older server rejects every report; a registration that is being replaced is soon back.
+            // A registration that is being replaced is soon back.
             boolean passing = e.is("instance-not-found");
             LOG.atLevel(passing || logged ? Level.DEBUG : Level.INFO).log(
                     "Roster does not accept instance reports, so its console shows no health tree: {}", e.getMessage());

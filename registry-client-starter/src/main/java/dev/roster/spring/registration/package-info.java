@@ -20,7 +20,7 @@
  * <li>Registration starts last and stops first. The instance registers again when Roster has lost it, or was
  *     unreachable for a whole TTL.
  * <li>An exception or a timeout counts as a failed health check. An application that is ready but fails its first check is listed as
- *     unhealthy immediately. A server of 0.1.0 does not list unhealthy instances.
+ *     unhealthy immediately.
  * <li>An indicator's message is its detail {@code error}, or else all its details. A change of the message alone is
  *     reported once a minute.
  * <li>Each change of the health is published as an {@code ApplicationHealthChangedEvent}.
@@ -36,7 +36,7 @@
  *
  * <h2>Instance report</h2>
  *
- * <p>The report is sent within two seconds of a change, and once a minute. A server of 0.1.0 rejects it, which is
+ * <p>The report is sent within two seconds of a change, and once a minute. A rejection is
  * logged once. Its health tree is the result of the registration's own health check, or of the configured group;
  * without that check there is none. Only indicators that are not {@code UP} have a reason. The starter masks the
  * values, of 4 characters or more, of properties whose names end in {@code password}, {@code secret}, {@code token},

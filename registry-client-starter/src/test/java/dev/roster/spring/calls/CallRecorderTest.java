@@ -44,7 +44,6 @@ class CallRecorderTest {
     private final AtomicLong nanos = new AtomicLong();
     private boolean canary = true;
     private boolean unreachable;
-    private boolean released;
     private final OutlierDetector outliers = new OutlierDetector(new RosterCallsProperties(),
             service -> Set.of("a", "b"), nanos::get);
     private final CallRecorder recorder = new CallRecorder(instance -> new CallTarget("orders", "a", "2"),
@@ -152,20 +151,8 @@ class CallRecorderTest {
         assertThat(sent).hasSize(30);
     }
 
-    @Test
-    void aServerThatRejectsClientErrorsStillGetsTheCalls() {
-        released = true;
-        for (int second = 0; second < 30; second++) {
-            complete(start(), response(HttpStatus.NOT_FOUND));
-            recorder.tick();
-        }
-
-        assertThat(rejected).hasSize(1);
-        assertThat(sent).hasSize(30).containsOnly(new CallCountRequest("orders", "2", 0, List.of(1)));
-    }
-
     private void receive(CallReportRequest report) {
-        if (report.withoutInstance() != null || (released && report.calls().get(0).clientErrors() != null)) {
+        if (report.withoutInstance() != null) {
             rejected.add(report);
             throw new RosterRejectedException(new Problem(URI.create("about:blank"), "", 400, "", "", "", null, null,
                     List.of(), null, null, null));

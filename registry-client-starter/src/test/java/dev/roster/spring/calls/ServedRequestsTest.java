@@ -113,8 +113,8 @@ class ServedRequestsTest {
     }
 
     @Test
-    void aServerWithoutTheRouteIsAskedAtTheUsualIntervalSinceItMayBeUpgraded() {
-        rejection = 404;
+    void aBusyServerIsAskedAtTheUsualInterval() {
+        rejection = 429;
         serve(100, 500);
 
         assertThat(sent).hasSize(10);

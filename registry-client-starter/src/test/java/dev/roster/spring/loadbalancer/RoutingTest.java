@@ -186,7 +186,7 @@ class RoutingTest {
 
     @Test
     @Timeout(120)
-    void callsWithoutRulesIfAnOlderServerDeniesTheItem() {
+    void callsWithoutRulesIfTheItemIsDenied() {
         roster.deny(ITEM, true);
         start("10m");
 

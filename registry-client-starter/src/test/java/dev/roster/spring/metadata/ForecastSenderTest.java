@@ -17,7 +17,7 @@ class ForecastSenderTest {
     @Test
     void pausesForLongOnlyAfterALastingRejection() {
         assertThat(List.of(401, 429)).allSatisfy(status -> assertThat(minutesAfter(status)).isBetween(4L, 5L));
-        assertThat(List.of(403, 404, 409)).allSatisfy(status -> assertThat(minutesAfter(status)).isBetween(59L, 60L));
+        assertThat(List.of(400, 403, 409)).allSatisfy(status -> assertThat(minutesAfter(status)).isBetween(59L, 60L));
     }
 
     private static long minutesAfter(int status) {

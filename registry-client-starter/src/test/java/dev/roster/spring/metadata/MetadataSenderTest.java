@@ -47,8 +47,8 @@ class MetadataSenderTest {
     }
 
     @Test
-    void retriesRarelyWithAnOlderServerOrAFullQuota() {
-        assertThat(run(9, 404, 405, 409)).containsExactly("PT3S", "collect", "send", "PT1H", "send", "PT1H", "send",
+    void retriesRarelyWithAFullQuota() {
+        assertThat(run(9, 409, 409, 409)).containsExactly("PT3S", "collect", "send", "PT1H", "send", "PT1H", "send",
                 "PT1H", "send");
     }
 
@@ -61,6 +61,6 @@ class MetadataSenderTest {
     @Test
     void endsWhenTheApplicationStops() {
         assertThat(run(1)).containsExactly("PT3S");
-        assertThat(run(2, 404)).containsExactly("PT3S", "collect", "send", "PT1H");
+        assertThat(run(2, 409)).containsExactly("PT3S", "collect", "send", "PT1H");
     }
 }

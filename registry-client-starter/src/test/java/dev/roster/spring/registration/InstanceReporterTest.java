@@ -64,11 +64,11 @@ class InstanceReporterTest {
     }
 
     @Test
-    void waitsAfterAFailureAndLongerForAnOlderServer() {
+    void waitsAfterAFailureAndLongerAfterARejection() {
         failure = new IllegalStateException("unreachable");
         assertThat(sendsAfter(Duration.ZERO)).isTrue();
         assertThat(sendsAfter(Duration.ofSeconds(2))).isFalse();
-        failure = new RosterRejectedException(new Problem(URI.create("x:y"), "t", 404, "no route", "/", "not-found",
+        failure = new RosterRejectedException(new Problem(URI.create("x:y"), "t", 403, "denied", "/", "forbidden",
                 null, null, List.of(), null, null, null));
         assertThat(sendsAfter(InstanceReporter.RETRY)).isTrue();
         assertThat(sendsAfter(InstanceReporter.RETRY)).isFalse();

@@ -335,7 +335,7 @@ public final class FakeRoster implements AutoCloseable {
         } else if (path.equals("/api/v1/watch")) {
             watch(exchange, body);
         } else if (path.contains("/config-metadata/")) {
-            // Like a server before 0.2.0. Not among the calls, since it comes at a random time.
+            // Not stored, and not among the calls, since it comes at a random time.
             answer(exchange, 404, "{}");
         } else if (path.contains("/instances/") && path.endsWith("/report")) {
             instanceReports.add(body);

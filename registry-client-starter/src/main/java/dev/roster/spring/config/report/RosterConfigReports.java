@@ -173,12 +173,13 @@ public final class RosterConfigReports
                 states == null ? null : properties(states.of(report)), revision == 0 ? null : revision);
     }
 
-    /** The server rejects a report that has a name twice, as two long ones may after the cut. */
+    /** The server rejects a report that has a blank name, or a name twice, as two long ones may after the cut. */
     private static List<PropertyReport> properties(List<PropertyReport> all) {
         Map<String, PropertyReport> byName = new LinkedHashMap<>();
-        all.stream().limit(MAX_PROPERTIES).forEach(one -> byName.computeIfAbsent(cut(one.name(), MAX_CHARACTERS),
-                name -> new PropertyReport(name, one.state(),
-                        one.detail() == null ? null : cut(one.detail(), MAX_CHARACTERS), one.version())));
+        all.stream().filter(one -> !one.name().isBlank()).limit(MAX_PROPERTIES)
+                .forEach(one -> byName.computeIfAbsent(cut(one.name(), MAX_CHARACTERS),
+                        name -> new PropertyReport(name, one.state(),
+                                one.detail() == null ? null : cut(one.detail(), MAX_CHARACTERS), one.version())));
         return List.copyOf(byName.values());
     }
 
