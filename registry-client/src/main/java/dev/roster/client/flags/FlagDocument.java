@@ -74,11 +74,6 @@ public final class FlagDocument {
         return FlagJson.fields(fields.get(FLAGS));
     }
 
-    /** Returns whether only a YAML parser can read it. */
-    public boolean isYaml() {
-        return yaml;
-    }
-
     /** Returns whether {@code flags} is written as a list. */
     public boolean isList() {
         return indexes != null;

@@ -316,22 +316,6 @@ class AgentProtocolsIT extends AgentWithProtocols {
     }
 
     @Test
-    void leavesChecksToAnOlderServerAndReportsThat() throws IOException {
-        HttpServer older = respondingWith("m1:7401", 200, "", new CopyOnWriteArrayList<>());
-        try {
-            Agent agent = agent("127.0.0.41").with("consul.servers", "http://127.0.0.1:" + older.getAddress().getPort())
-                    .start();
-
-            agent.put("agent/service/register", service());
-
-            assertThat(agent.health()).contains("A server of an older version");
-            assertThat(probes).hasValue(0);
-        } finally {
-            older.stop(0);
-        }
-    }
-
-    @Test
     void givesUpAQueuedWriteThatAHealthyServerNeverAnswers() throws IOException {
         List<String> paths = new CopyOnWriteArrayList<>();
         HttpServer proxy = respondingWith("m1:7401", 200, "", paths);

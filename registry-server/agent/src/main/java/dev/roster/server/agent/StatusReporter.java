@@ -77,7 +77,6 @@ public final class StatusReporter implements AutoCloseable {
     private static String reason(RosterRejectedException rejected) {
         return switch (rejected.problem().status()) {
             case 401, 403 -> "that needs a valid token with any role in roster.agent.token-file";
-            case 404 -> "their version has no list of agents";
             default -> String.valueOf(rejected.getMessage());
         };
     }

@@ -14,7 +14,7 @@ class StatusReporterTest {
     private final List<AgentReport> sent = new ArrayList<>();
     private int cached;
     private long nanos;
-    private boolean oldServer;
+    private boolean denied;
     private final StatusReporter reporter = new StatusReporter(
             stopped -> new AgentReport("web", 7400, null, cached, null, null, null, 0, stopped), this::send,
             () -> nanos);
@@ -36,8 +36,8 @@ class StatusReporterTest {
     }
 
     @Test
-    void triesAnOlderServerSeldomAndNotAtShutdown() {
-        oldServer = true;
+    void retriesSeldomAfterARejectionAndNotAtShutdown() {
+        denied = true;
         reporter.look();
         cached = 1;
         reporter.look();
@@ -50,9 +50,9 @@ class StatusReporterTest {
 
     private void send(AgentReport report) {
         sent.add(report);
-        if (oldServer) {
-            throw new RosterRejectedException(new Problem(URI.create("about:blank"), "Not found", 404, "Not found",
-                    "/api/v1", "not-found", "request-1", null, List.of(), null, null, null));
+        if (denied) {
+            throw new RosterRejectedException(new Problem(URI.create("about:blank"), "Forbidden", 403, "Forbidden",
+                    "/api/v1", "forbidden", "request-1", null, List.of(), null, null, null));
         }
     }
 }

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.watch.WatchMove;
+import dev.roster.client.Credentials;
+import dev.roster.client.RosterClient;
+import dev.roster.client.Watched;
 import dev.roster.server.ServerTest;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.nacos.NacosItems;
@@ -25,6 +28,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -167,17 +171,36 @@ class ReferencesApiTest extends ServerTest {
                 .hasValue("\"2\"");
     }
 
-    /** The requests are those of the client of 0.2.0. A data key that is gone fails as a missing master key does. */
     @Test
-    void anOlderClientThatAsksAgainGetsAllButTheItemThatCannotBeDecrypted(@Autowired Store store) throws Exception {
-        bindAndPublish("references-keyless");
-        ReferenceValues values = ReferenceValues.all(store.view(), new NamespaceName("references-keyless")).getFirst();
+    void theJavaClientFindsServicesWhileAnItemCannotBeDecrypted(@Autowired Store store) {
+        bindAndPublish("references-keyless-client");
+        loseDataKey(store, "references-keyless-client");
+
+        try (RosterClient client = RosterClient.builder().address("http://127.0.0.1:" + port())
+                .namespace("references-keyless-client").credentials(Credentials.token(token)).build()) {
+            Watched<?> item = client.watch().config("referring");
+            Watched<?> service = client.watch().service("stock");
+
+            assertThat(service.await(Duration.ofMinutes(1))).isPresent();
+            assertThat(item.await(Duration.ZERO)).isEmpty();
+        }
+    }
+
+    /** A data key that is gone fails as a missing master key does. */
+    private static void loseDataKey(Store store, String namespace) {
+        ReferenceValues values = ReferenceValues.all(store.view(), new NamespaceName(namespace)).getFirst();
         Outcome.await(
                 AuditContext.outside(() -> store.commit(Txn.of(new ReferenceValues(values.place(), 0, values.entries(),
                         values.sealed().replaceFirst("rs1.{9}", "rs1.AAAAAAAA")).store()))));
+    }
+
+    @Test
+    void aClientThatAsksAgainGetsAllButTheItemThatCannotBeDecrypted(@Autowired Store store) throws Exception {
+        bindAndPublish("references-keyless");
+        loseDataKey(store, "references-keyless");
         HttpRequest.Builder watch = json(withToken(get("/api/v1/watch"), token), "POST",
                 """
-                {"services": [{"namespace": "references-keyless", "name": "stock"}], "subscriber": "older",
+                {"services": [{"namespace": "references-keyless", "name": "stock"}], "subscriber": "plain",
                  "configs": [{"namespace": "references-keyless", "name": "referring"}, {"name": "without-secrets"}]}""");
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThat(problem(send(watch)).code()).as("another program").isEqualTo("secrets-unavailable");

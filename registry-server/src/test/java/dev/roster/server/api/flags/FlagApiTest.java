@@ -67,8 +67,7 @@ class FlagApiTest extends ServerTest {
                     defaultVariant: on
                 """;
         String item = "/configs/roster.flags.shop";
-        assertThat(call("POST", item + "/check", document("yaml", yaml)).body()).contains("found YAML",
-                "a key with / or :", "0.2.0");
+        assertThat(call("POST", item + "/check", document("yaml", yaml)).body()).contains("\"publishable\":true");
         assertThat(call("PUT", item, document("yaml", yaml)).statusCode()).isEqualTo(201);
         assertThat(evaluate("shop", "/shop/cart:v2", "{}")).contains("\"value\":true,\"variant\":\"on\"");
 
@@ -103,7 +102,7 @@ class FlagApiTest extends ServerTest {
                   {"key": "b", "state": "DISABLED", "variants": {"on": true}}]}""";
         String item = "/configs/roster.flags.shop";
 
-        assertThat(call("POST", item + "/check", document("json", list)).body()).contains("a list of flags", "0.2.0");
+        assertThat(call("POST", item + "/check", document("json", list)).body()).contains("\"publishable\":true");
         assertThat(call("PUT", item, document("json", list.replace("DISABLED", "OFF"))).body())
                 .contains("\"line\":2", "ENABLED or DISABLED");
     }

@@ -39,8 +39,7 @@ public final class ConsulReports implements ConsulServices.Sender {
         UpstreamRequest request = new UpstreamRequest("PUT", path,
                 List.of(Map.entry(AgentChecks.HOST_HEADER, host)), authorization,
                 BodyPublishers.ofByteArray(report), true, AgentChecks.REPORT_EVERY);
-        // A server of an older version does not know the path.
-        try (UpstreamResponse reply = servers.send(request, response -> response.status() == 404)) {
+        try (UpstreamResponse reply = servers.send(request)) {
             byte[] body = reply.body().readNBytes(MAX_RESPONSE_BYTES);
             return switch (reply.status()) {
                 case 200 -> Optional.of(Wire.JSON.readValue(body, type));

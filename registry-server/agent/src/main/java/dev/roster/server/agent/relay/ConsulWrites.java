@@ -157,13 +157,12 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
         }
         if (entry.write().kind() != ConsulWrite.Kind.REGISTRATION) {
             journal.change(entry, mayChange);
-        } else if (assignment == null) {
-            services.noteOlderServer();
-        } else if (services.assign(assignment, entry.authorization(), entry.saved().fromLoopback())) {
+        } else if (assignment != null) {
+            if (!services.assign(assignment, entry.authorization(), entry.saved().fromLoopback())) {
+                throw new RelayError(RelayError.Kind.OVERLOADED, "The agent already checks "
+                        + ConsulServices.MAX_SERVICES + " services, so this one will be critical: deregister some");
+            }
             journal.register(entry, List.of(assignment.service(), assignment.instance()));
-        } else {
-            throw new RelayError(RelayError.Kind.OVERLOADED, "The agent already checks "
-                    + ConsulServices.MAX_SERVICES + " services, so this one will be critical: deregister some");
         }
         journal.flush();
     }

@@ -28,7 +28,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -123,11 +122,11 @@ public final class Servers implements FailureSource, AutoCloseable {
     UpstreamResponse send(UpstreamRequest request) throws RelayError {
         Move move = request.isMovable() ? nextMove() : null;
         if (move == null) {
-            return send(request, _ -> false);
+            return sendInTurn(request);
         }
         Duration half = request.patience() == null ? null : request.patience().dividedBy(2);
         UpstreamResponse moved = openAt(move.member, request, half == null ? MOVE_TIMEOUT : half);
-        return moved == null ? send(request.within(half), _ -> false) : moved;
+        return moved == null ? sendInTurn(request.within(half)) : moved;
     }
 
     private @Nullable Move nextMove() {
@@ -136,8 +135,7 @@ public final class Servers implements FailureSource, AutoCloseable {
         return moves.poll();
     }
 
-    /** Also tries the next server after a response that shows that this one does not support the request. */
-    UpstreamResponse send(UpstreamRequest request, Predicate<UpstreamResponse> isUnsupported) throws RelayError {
+    private UpstreamResponse sendInTurn(UpstreamRequest request) throws RelayError {
         UpstreamResponse unavailable = null;
         String failure = "";
         Queue<Upstream> candidates = new ArrayDeque<>(reachable());
@@ -148,12 +146,6 @@ public final class Servers implements FailureSource, AutoCloseable {
                 UpstreamResponse reply = server.send(request);
                 if (reply.status() == 200 && request.isMovable()) {
                     return movable(server, reply);
-                }
-                if (isUnsupported.test(reply)) {
-                    reply.close();
-                    failure = server + " does not support the request: upgrade it";
-                    askLast(server);
-                    continue;
                 }
                 if (!reply.isUnavailable()) {
                     return reply;

@@ -117,7 +117,7 @@ final class StreamGroup {
         }
     }
 
-    /** Returns null if no server opens it, or the server is too old to merge. */
+    /** Returns null if no server opens it as a merged stream. */
     private @Nullable Feed open(List<LocalStream> clients) {
         long since = clients.stream().mapToLong(LocalStream::position).min().orElseThrow();
         try {

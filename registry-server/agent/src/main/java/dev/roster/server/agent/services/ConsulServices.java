@@ -46,7 +46,6 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     private final ConsulService.Context context;
     private final AtomicLong restoredAtMillis = new AtomicLong(-1);
     private final AtomicLong firstRestoredAtMillis = new AtomicLong(-1);
-    private volatile boolean hasOlderServer;
     private volatile boolean awaitsCallers;
     private volatile boolean holdsReports;
 
@@ -102,7 +101,6 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
      * @return false if there are too many services
      */
     public boolean assign(AgentChecks.Assignment assignment, String authorization, boolean isFromLoopback) {
-        hasOlderServer = false;
         Saved empty = new Saved(assignment.service(), assignment.instance(), "", List.of(), null);
         synchronized (this) {
             boolean isNew = !services.containsKey(empty.key());
@@ -171,11 +169,6 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
         holdsReports = holds;
     }
 
-    /** Notes that a server has accepted a registration without assigning its checks. */
-    public void noteOlderServer() {
-        hasOlderServer = true;
-    }
-
     /** Writes changes to disk, and keeps the saved definitions from expiring. Call it periodically. */
     public void flush() {
         store.flush();
@@ -212,10 +205,6 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     @Override
     public synchronized List<String> troubles() {
         List<String> troubles = new ArrayList<>();
-        if (hasOlderServer) {
-            troubles.add("A server of an older version has taken a Consul registration, so the servers run its checks:"
-                    + " upgrade them, and register it again");
-        }
         if (!isSaved) {
             troubles.add("The Consul checks are too large to be kept across a restart: raise cache.max-size");
         }

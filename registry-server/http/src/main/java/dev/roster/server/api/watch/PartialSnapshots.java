@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps discovery working for the Java client of 0.2.0 while an item cannot be decrypted. Later clients leave such an item out
- * of their request, but that one repeats it. Its first attempt fails, so that it tries members that may have the key. The next
- * gets a snapshot without the item, whose last state it then keeps. Thread-safe.
+ * Keeps discovery working for a Java client that does not isolate denied items, as is its default, while an item cannot be
+ * decrypted. The starter leaves such an item out of its request, but this client repeats it. Its first attempt fails, so that it
+ * tries members that may have the key. The next gets a snapshot without the item, whose last state it then keeps. Thread-safe.
  */
 @Component
 final class PartialSnapshots {

@@ -147,12 +147,12 @@ final class WatchController {
             listed.forEach(one -> one.watchesRulesOf(routed));
             stream.atEnd(release);
             response.setHeader(WATCH_HEADER, listed.getFirst().id().toString());
-            // These headers are those of the Java client of 0.2.0. Other programs rely on a complete snapshot.
-            Function<Snapshot, byte[]> encode = "true".equals(movable) && announced == null && !isFromAgent(request)
+            // The Java client sends this header, and agents replace its value. Other programs rely on a complete snapshot.
+            Function<Snapshot, byte[]> encode = "true".equals(movable) && announced == null
                     ? snapshot -> partial.encode(stream, name, snapshot, access)
                     : snapshot -> encoder.snapshot(snapshot, access);
             RevisionHeader.set(response, begin(stream, caller, interest, merged, since, revision, encode));
-            if (isMovable(movable, request)) {
+            if ("true".equals(movable) || "agent".equals(movable)) {
                 streams.allowMove(stream);
             }
             if (announced != null && !isFromAgent(request)) {
@@ -168,11 +168,6 @@ final class WatchController {
                 stream.end();
             }
         }
-    }
-
-    /** An older agent forwards the header of its application, which must not be sent past the agent. */
-    private static boolean isMovable(@Nullable String header, HttpServletRequest request) {
-        return "agent".equals(header) || ("true".equals(header) && !isFromAgent(request));
     }
 
     private static boolean isFromAgent(HttpServletRequest request) {

@@ -45,7 +45,6 @@ public final class FlagSetKind implements ItemKind {
                 .forEach(one -> findings.add(document.error(one.path(), one.problem(), one.expected())));
         if (findings.isEmpty()) {
             FlagDocument flags = FlagDocument.read(document.content());
-            warnOfOlderReaders(document, flags, findings);
             warnOfOtherTypes(document, flags, findings);
             RuleWarnings.of(flags)
                     .forEach(one -> findings.add(document.warning(one.path(), one.problem(), one.expected())));
@@ -74,19 +73,6 @@ public final class FlagSetKind implements ItemKind {
     @Override
     public Optional<String> revert(String before, String after, String current, Predicate<String> overwrites) {
         return FlagTexts.revert(before, after, current, overwrites);
-    }
-
-    private static void warnOfOlderReaders(Document document, FlagDocument set, List<CheckFinding> findings) {
-        String until = ", until all of them are upgraded";
-        if (set.isYaml() || set.isList()) {
-            findings.add(document.warning("flags", "found " + (set.isYaml() ? "YAML" : "a list of flags")
-                    + ", which starters and members of 0.2.0 cannot read, so the kill switch does not reach them",
-                    "JSON with flags as an object" + until));
-        }
-        set.flags().keySet().stream().filter(key -> !FlagSet.isName(key)).findFirst()
-                .ifPresent(key -> findings.add(document.warning(set.pathOf(key),
-                        "found a key with / or :, so starters and members of 0.2.0 skip the flag " + key,
-                        "a key without them" + until)));
     }
 
     /** No request fails then, so no rollout notices it. */
