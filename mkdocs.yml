@@ -175,20 +175,3 @@ extra:
     start/overview.md: README.md
     start/overview.zh.md: README.zh.md
     start/samples.md: config-samples/README.md
-  # Released programs and bookmarks name these paths: never remove one.
-  moved:
-    concepts/configuration.md: guides/configuration.md
-    concepts/console.md: guides/console.md
-    concepts/coordination.md: guides/coordination.md
-    concepts/git.md: guides/git.md
-    concepts/keys.md: guides/keys.md
-    concepts/log-levels.md: guides/log-levels.md
-    concepts/overview.md: guides/console.md
-    concepts/registry.md: guides/service-discovery.md
-    migrating/side-by-side.md: migrating/README.md#run-side-by-side
-    reference/consul-kv.md: reference/consul.md#kv-store
-    reference/consul-queries.md: reference/consul.md#prepared-queries
-    reference/etcd-v2.md: reference/etcd.md#etcd-v2
-    reference/nacos-config.md: reference/nacos.md#configuration
-    release-notes.md: reference/changelog.md
-    start/spring-application.md: reference/starter.md

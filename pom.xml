@@ -63,7 +63,6 @@
         <module>registry-server/protocols</module>
         <module>registry-server/etcd</module>
         <module>registry-server/agent</module>
-        <module>registry-server/operations</module>
         <module>registry-server</module>
         <module>registry-test</module>
         <module>kubernetes-controller</module>

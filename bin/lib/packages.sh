@@ -2,7 +2,7 @@
 # The packages that applications depend on. Read by bin/roster and build/release.
 
 # Maven adds the modules that these need.
-package_modules=roster-bom,registry-client-starter,registry-client-starter-boot3,registry-test,registry-server/operations
+package_modules=roster-bom,registry-client-starter,registry-client-starter-boot3,registry-test,registry-server
 
 # install_packages [--starter] [FOLDER]: into the local repository of Maven, or into a repository in a folder.
 install_packages() {

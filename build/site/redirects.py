@@ -1,7 +1,6 @@
 """MkDocs hook: redirects the paths that alerts, errors and logs name, such as docs/operating/monitoring.md.
 
-Each works with and without docs/, also for pages that have moved (extra.moved). The mkdocs-redirects plugin cannot
-write addresses that end in .md.
+Each works with and without docs/. The mkdocs-redirects plugin cannot write addresses that end in .md.
 """
 
 import posixpath
@@ -11,9 +10,9 @@ from mkdocs.structure.files import File
 
 PAGE = """<!doctype html>
 <html lang="en"><meta charset="utf-8"><meta name="robots" content="noindex"><title>Redirecting</title>
-<script>location.replace("{url}" + (location.hash || "{anchor}"))</script>
-<noscript><meta http-equiv="refresh" content="0; url={url}{anchor}"></noscript>
-<a href="{url}{anchor}">Continue to the page</a></html>
+<script>location.replace("{url}" + location.hash)</script>
+<noscript><meta http-equiv="refresh" content="0; url={url}"></noscript>
+<a href="{url}">Continue to the page</a></html>
 """
 
 
@@ -23,16 +22,13 @@ def on_post_build(config):
     for site_path, source in config.extra["included"].items():
         if source.endswith(".md"):
             write(config, source, site_path)
-    for old, new in [*zip(pages, pages), *config.extra["moved"].items()]:
-        write(config, old, new)
-        write(config, f"docs/{old}", new)
-        if old != new:
-            write(config, old.removesuffix(".md"), new)
+    for page in pages:
+        write(config, page, page)
+        write(config, f"docs/{page}", page)
 
 
-def write(config, folder, target):
-    page, mark, anchor = target.partition("#")
+def write(config, folder, page):
     url = posixpath.relpath(File(page, "", "", True).url or ".", folder) + "/"
     file = Path(config.site_dir, folder, "index.html")
     file.parent.mkdir(parents=True, exist_ok=True)
-    file.write_text(PAGE.format(url=url, anchor=mark + anchor), encoding="utf-8")
+    file.write_text(PAGE.format(url=url), encoding="utf-8")

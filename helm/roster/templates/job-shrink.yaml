@@ -47,37 +47,4 @@ spec:
       {{- end }}
     spec:
       {{- include "roster.jobPod" (dict "root" . "component" "shrink" "serviceAccount" $account "args" $args "mounts" (list $mount)) | nindent 6 }}
-{{- if and $fewer .Values.networkPolicy.enabled }}
-{{- $policy := lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace $name }}
-{{- if and $policy (not (contains "\"shrink\"" (toJson $policy.spec))) }}
----
-# The policy of an earlier chart does not let the job in. Only beside that one: alone, this would keep everybody else out.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: {{ $name }}-shrink
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "roster.labels" . | nindent 4 }}
-  annotations:
-    helm.sh/hook: pre-upgrade
-    helm.sh/hook-weight: "-1"
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
-spec:
-  podSelector:
-    matchLabels:
-      {{- include "roster.selectorLabels" . | nindent 6 }}
-  policyTypes:
-    - Ingress
-  ingress:
-    - ports:
-        - port: raft
-          protocol: TCP
-      from:
-        - podSelector:
-            matchLabels:
-              {{- include "roster.jobSelectorLabels" . | nindent 14 }}
-              app.kubernetes.io/component: shrink
-{{- end }}
-{{- end }}
 {{- end }}

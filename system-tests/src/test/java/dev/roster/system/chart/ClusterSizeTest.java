@@ -170,18 +170,6 @@ class ClusterSizeTest {
     }
 
     @Test
-    void opensThePolicyOfAnEarlierChartAndMakesNoneWhereThereIsNone() {
-        running(5);
-        assertThat(Chart.render().kinds()).doesNotContain("NetworkPolicy/demo-roster-shrink");
-
-        policy(Chart.render("replicaCount: 5"));
-        assertThat(Chart.render().kinds()).doesNotContain("NetworkPolicy/demo-roster-shrink");
-
-        assertThat(ValueSet.SHRINKING.render().only("NetworkPolicy", "demo-roster-shrink").map("metadata.annotations")
-                .get("helm.sh/hook")).isEqualTo("pre-upgrade");
-    }
-
-    @Test
     void refusesToUpgradeMembersThatAreStopped() {
         running(0);
 
@@ -190,11 +178,6 @@ class ClusterSizeTest {
 
     private static String hooksOf(Chart chart) {
         return chart.only("Job", "demo-roster-shrink").map("metadata.annotations").get("helm.sh/hook").toString();
-    }
-
-    private void policy(Chart installed) {
-        kubernetes.put("/apis/networking.k8s.io/v1/namespaces/infra/networkpolicies/demo-roster",
-                JsonMapper.shared().writeValueAsString(installed.only("NetworkPolicy", "demo-roster").content()));
     }
 
     private void claim(int ordinal, String made) {

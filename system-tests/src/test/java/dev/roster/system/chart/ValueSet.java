@@ -184,9 +184,6 @@ enum ValueSet {
                 kubernetes.put("/apis/apps/v1/namespaces/infra/statefulsets/demo-roster", """
                         {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "demo-roster"},
                          "spec": {"replicas": %d}}""".formatted(running));
-                kubernetes.put("/apis/networking.k8s.io/v1/namespaces/infra/networkpolicies/demo-roster",
-                        """
-                        {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "demo-roster"}, "spec": {}}""");
             }
             return Chart.renderAsGiven(values, version);
         }

@@ -100,9 +100,7 @@ class ReleaseIT {
         String name = artifact.getFileName() + "-" + VERSION;
         assertThat(Workspace.list(artifact)).containsExactly(version);
         assertPom(version.resolve(name + ".pom"));
-        if (artifact.endsWith("registry-server-operations")) {
-            assertThat(version.resolve(name + ".pom")).content().contains("<relocation>");
-        } else if (!artifact.endsWith("roster-bom")) {
+        if (!artifact.endsWith("roster-bom")) {
             assertThat(entries(version.resolve(name + ".jar"))).anyMatch(entry -> entry.endsWith(".class"));
             assertThat(entries(version.resolve(name + "-sources.jar"))).anyMatch(entry -> entry.endsWith(".java"));
             String documentation = name.matches("(registry-server|registry-cli|admin-ui)-.*")
