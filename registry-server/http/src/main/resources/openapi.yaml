@@ -7469,7 +7469,7 @@ paths:
       tags: [cluster]
       summary: Get the resource usage of the members
       description: >-
-        Asks all members, for two seconds at most, and needs no leader. Members that are unreachable or run release d517db3 are left out. Role reader.
+        Asks all members, for two seconds at most, and needs no leader. Members that are unreachable are left out. Role reader.
       responses:
         '200':
           description: What each member uses
@@ -9675,7 +9675,7 @@ components:
         limit: {type: integer, format: int32}
         held: {type: integer, format: int32}
         waiting: {type: integer, format: int32}
-        claims: {type: array, items: {$ref: '#/components/schemas/Claim'}, description: 'The first five claims, those that are held first; absent in responses of older members'}
+        claims: {type: array, items: {$ref: '#/components/schemas/Claim'}, description: 'The first five claims, those that are held first'}
     CoordinationSessionPage:
       type: object
       required: [revision, items]
@@ -9979,7 +9979,7 @@ components:
       enum: [pending, active, failed, ending, ended]
     LogLevelSupport:
       type: string
-      description: '`disabled`: the application has opted out. `unsupported`: it has an older starter or another client'
+      description: '`disabled`: the application has opted out. `unsupported`: its client does not receive log levels'
       enum: [enabled, disabled, unsupported, unregistered]
     TemporaryLogLevel:
       type: object
@@ -10614,8 +10614,8 @@ components:
         owners: {$ref: '#/components/schemas/ValueCounts'}
         ineffectiveItems: {type: array, items: {$ref: '#/components/schemas/AdoptionSummary'}, description: 'Items without errors of which a client reports a property that is not known to be in effect, first the untried ones'}
         regressions: {type: array, items: {$ref: '#/components/schemas/ChangeRegression'}, description: 'Publications after which requests began to fail, the newest first'}
-        failures: {type: array, items: {$ref: '#/components/schemas/RequestFailure'}, description: 'Services whose requests fail, the worst first; absent from an older server'}
-        rollbacks: {type: array, items: {$ref: '#/components/schemas/RolloutEvent'}, description: 'Rollouts that the analysis has rolled back within a day, and running gray releases whose selected instances are all gone; absent from an older server'}
+        failures: {type: array, items: {$ref: '#/components/schemas/RequestFailure'}, description: 'Services whose requests fail, the worst first'}
+        rollbacks: {type: array, items: {$ref: '#/components/schemas/RolloutEvent'}, description: 'Rollouts that the analysis has rolled back within a day, and running gray releases whose selected instances are all gone'}
         application: {$ref: '#/components/schemas/ApplicationStatus', description: 'The one that was asked for; absent if none was, or if the namespace has nothing of it'}
         tokens: {type: array, items: {$ref: '#/components/schemas/ExpiringToken'}, description: 'Tokens that are in use and about to expire, the next first'}
         stores: {type: array, items: {$ref: '#/components/schemas/FailingStore'}, description: 'Secret stores that fail, the oldest failure first'}
@@ -11672,8 +11672,8 @@ components:
         updatedAt: {type: string, format: date-time}
         drafts: {type: integer, format: int32, description: How many items are to be changed}
         publishAt: {type: string, format: date-time}
-        items: {type: array, items: {type: string}, description: 'Names of the items that it is to change or has changed; absent in responses of older members'}
-        approvals: {type: integer, format: int32, description: 'How many reviewers agree; absent in responses of older members'}
+        items: {type: array, items: {type: string}, description: 'Names of the items that it is to change or has changed'}
+        approvals: {type: integer, format: int32, description: 'How many reviewers agree'}
         failure: {type: string, description: 'Why it was not published at its time, absent if that did not happen since it was changed'}
     ChangeSetSummaryPage:
       type: object
@@ -12564,13 +12564,13 @@ components:
         dataVersion:
           type: integer
           format: int32
-          description: Newest data version that it knows; absent while it is unreachable, and for the first servers of 0.1.0
+          description: Newest data version that it knows; absent while it is unreachable
         stalled:
           type: boolean
-          description: Whether it has been behind, cut off or blocked for 10 s, or has diverged; absent from older servers
+          description: Whether it has been behind, cut off or blocked for 10 s, or has diverged
         replica:
           type: boolean
-          description: Whether it is a read replica, which never gets a vote; absent from older servers
+          description: Whether it is a read replica, which never gets a vote
         divergence: {type: string, description: 'How its data differs from that of the majority, so that it serves no client'}
     MemberRequest:
       type: object
@@ -12662,7 +12662,7 @@ components:
         maxStateBytes: {type: integer, format: int64, description: The size of the state from which it rejects new data}
         streams: {type: integer, format: int64, description: Open streams of changes}
         maxStreams: {type: integer, format: int64}
-        missingMasterKeys: {type: array, items: {type: string}, description: Ids of the master keys that stored secrets need and it lacks; absent before 0.3.0}
+        missingMasterKeys: {type: array, items: {type: string}, description: Ids of the master keys that stored secrets need and it lacks}
         keyServiceFailure: {type: string, description: Why a key management service fails for one of them}
 
     MemberResponse:

@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param format 1
  * @param files the version of each ConfigMap and Secret that the pods have; 0 if it was empty or missing
- * @param digests their contents. Release 0.2.0 wrote none, and drops them.
+ * @param digests their contents. Histories that 0.2.0 stored have none.
  * @param restarts the latest for each item
  */
 record RestartHistory(int format, Map<String, Long> files, Map<String, String> digests, Map<String, Restart> restarts) {
@@ -36,7 +36,7 @@ record RestartHistory(int format, Map<String, Long> files, Map<String, String> d
     /**
      * Once {@code completedReplicas} is set, later rollouts of the Deployment no longer count for this version.
      *
-     * @param rotation the item's revision that the pods reported, if a secret of it was ever rotated. Release 0.2.0 drops it.
+     * @param rotation the item's revision that the pods reported, if a secret of it was ever rotated.
      */
     record Restart(long version, RolloutCause cause, Instant startedAt, @Nullable Integer completedReplicas,
             @Nullable Long rotation) {

@@ -158,7 +158,7 @@ final class DocumentCheckController {
 
     private static ConfigFinding finding(CheckFinding finding) {
         ConfigFinding.Kind kind = switch (finding.kind()) {
-            // Released clients cannot read further kinds.
+            // Clients of 0.3.0 cannot read further kinds.
             case UNKNOWN, UNUSED, LEFTOVER -> ConfigFinding.Kind.UNKNOWN;
             case WRONG_TYPE -> ConfigFinding.Kind.WRONG_TYPE;
             case DEPRECATED -> ConfigFinding.Kind.DEPRECATED;

@@ -110,7 +110,7 @@ final class WireGrants {
         };
     }
 
-    /** Returns a role for a response; null for {@link Role#NONE}, which older programs do not know. */
+    /** Returns a role for a response; null for {@link Role#NONE}, which the API expresses by leaving the role out. */
     static dev.roster.api.security.@Nullable Role orNull(Role role) {
         return role == Role.NONE ? null : WireSecurity.role(role);
     }

@@ -113,7 +113,7 @@ public final class StreamBalancer {
         return new MemberLoad(peers.self(), streams.size(), limits.maxStreams(), url);
     }
 
-    /** Omits members that are unreachable, not ready or older, or that take no part. */
+    /** Omits members that are unreachable or not ready, or that take no part. */
     private List<MemberLoad> askOthers() {
         List<CompletableFuture<Optional<MemberLoad>>> responses = peers.others().stream()
                 .map(member -> peers.ask(member, SUBJECT, new byte[0])
