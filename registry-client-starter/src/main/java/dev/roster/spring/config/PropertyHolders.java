@@ -143,13 +143,18 @@ public final class PropertyHolders implements LiveProperties, InstantiationAware
 
     @Override
     public List<Effect> apply(Set<String> changed) {
+        return apply(changed, Set.of());
+    }
+
+    /** @param moved the properties that have changed their order, which a map shows */
+    List<Effect> apply(Set<String> changed, Set<String> moved) {
         refreshed = true;
         Map<String, Object> values = new HashMap<>();
         List<Effect> effects = new ArrayList<>();
         for (Held entry : held.values()) {
             List<String> below = changed.stream().filter(name -> entry.prefix().isAncestorOf(PropertyNames.of(name)))
                     .toList();
-            if (!below.isEmpty()) {
+            if (!below.isEmpty() || moved.stream().map(PropertyNames::of).anyMatch(entry.prefix()::isAncestorOf)) {
                 values.put(entry.name(), rebind(entry, below, effects));
             }
         }
@@ -181,8 +186,8 @@ public final class PropertyHolders implements LiveProperties, InstantiationAware
         Object value = bind(entry);
         for (String property : changed) {
             ConfigurationPropertyName name = PropertyNames.of(property);
-            boolean removed = before.containsKey(name) && !context.getEnvironment().containsProperty(property)
-                    && !value.equals(accepted.get(entry.name()));
+            boolean removed = !context.getEnvironment().containsProperty(property)
+                    && DefinedBean.of(beans, entry.name()).map(bean -> PropertyPath.of(bean, name)).isPresent();
             if (removed || !isSame(bound.get(name), before.get(name))) {
                 addEffects(entry, property, value, effects);
             }

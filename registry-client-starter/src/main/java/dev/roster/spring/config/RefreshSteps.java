@@ -33,6 +33,7 @@ final class RefreshSteps {
     private final ConfigurableApplicationContext context;
     private final StagedEnvironment.Change sources;
     private final EffectiveChangeEvent event;
+    private final Set<String> moved;
     private final boolean needless;
     private final Rebinding rebinding;
     private final TrialBinding trial;
@@ -53,6 +54,7 @@ final class RefreshSteps {
         this.context = context;
         this.sources = sources;
         this.event = event;
+        this.moved = moved;
         this.needless = changed().isEmpty() && moved.isEmpty() && !event.isRequested();
         this.rebinding = PropertiesRebinder.begin(rebinder, context, changed(), moved, event.isRequested(),
                 sources::unstaged);
@@ -144,7 +146,7 @@ final class RefreshSteps {
     /** A failure of the starter's own code is no fault of a version. */
     private List<Effect> apply(LiveProperties live) {
         try {
-            return live.apply(changed());
+            return live instanceof PropertyHolders holders ? holders.apply(changed(), moved) : live.apply(changed());
         } catch (RuntimeException | LinkageError e) {
             if (BindingProblems.find(e, RosterConfigRejectedException.class) != null
                     || BindingProblems.find(e, BindException.class) != null) {

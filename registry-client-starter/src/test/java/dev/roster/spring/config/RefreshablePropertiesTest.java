@@ -52,6 +52,25 @@ class RefreshablePropertiesTest {
     }
 
     @Test
+    void appliesTheRemovalOfAValueThatEqualsTheDefault() {
+        LiveApplication application = new LiveApplication(applications, Application.class,
+                "limits.max-amount=100\nlimits.max-amuont=3");
+
+        assertThat(application.accept("")).containsExactly("limits.max-amount rosterRefreshableProperties IN_EFFECT");
+    }
+
+    @Test
+    void followsTheOrderOfAMapsKeys() {
+        LiveApplication application = new LiveApplication(applications, Application.class,
+                "rates.by-currency.eur=1\nrates.by-currency.chf=2");
+        RefreshableProperties<Rates> rates = application.bean(Exchange.class).rates();
+
+        assertThat(application.accept("rates.by-currency.chf=2\nrates.by-currency.eur=1")).isEmpty();
+
+        assertThat(rates.get().byCurrency().keySet()).containsExactly("chf", "eur");
+    }
+
+    @Test
     void showsNothingOfARejectedVersion() {
         LiveApplication application = new LiveApplication(applications, Application.class, "limits.max-amount=1");
         Payments payments = application.bean(Payments.class);
@@ -151,7 +170,7 @@ class RefreshablePropertiesTest {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @Import({LiveApplication.Refresh.class, Properties.class, Payments.class})
+    @Import({LiveApplication.Refresh.class, Properties.class, Payments.class, Exchange.class})
     static class Application {
         @Bean
         Copy copy(Payments payments) {
@@ -171,7 +190,7 @@ class RefreshablePropertiesTest {
         }
     }
 
-    @EnableConfigurationProperties({Limits.class, Bank.class, Fee.class})
+    @EnableConfigurationProperties({Limits.class, Bank.class, Fee.class, Rates.class})
     static class Properties {}
 
     @ConfigurationProperties("limits")
@@ -188,6 +207,11 @@ class RefreshablePropertiesTest {
 
     @ConfigurationProperties("fee")
     record Fee(int cents) {}
+
+    @ConfigurationProperties("rates")
+    record Rates(@DefaultValue Map<String, Integer> byCurrency) {}
+
+    record Exchange(RefreshableProperties<Rates> rates) {}
 
     record Copy(String host) {}
 
