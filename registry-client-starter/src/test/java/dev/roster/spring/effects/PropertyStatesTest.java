@@ -152,6 +152,7 @@ class PropertyStatesTest {
                 shop.base: 1 | NEEDS_RESTART: bean 'checkout' read it once, in Shop.checkout
                 shop.retry.attempts: 1 | NEEDS_RESTART: bean 'checkout' read it once, in Shop.checkout
                 shop.indirect: 1 | NEEDS_RESTART: bean 'catalog' read it once, in Shop.catalog
+                shop.in-factory: 1 | NEEDS_RESTART: bean 'port' read it once, in Shop.PortFactory.getObject
                 shop.atReady: 1 | NEEDS_RESTART: bean 'checkout' read it once, in Shop.Checkout.ready
                 shop.in_expression: 1 | NEEDS_RESTART: @Value in bean 'checkout' keeps the old value
                 shop.flag: true | NEEDS_RESTART: a condition, such as @ConditionalOnProperty, read it at the start

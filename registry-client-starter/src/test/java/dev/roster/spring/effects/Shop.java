@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -34,6 +36,23 @@ import org.springframework.scheduling.annotation.Scheduled;
 @EnableConfigurationProperties({Shop.Settings.class, Shop.Limits.class, Shop.Injected.class})
 @LoadBalancerClient(name = "stock", configuration = OfChildContext.class)
 class Shop {
+
+    @Bean
+    PortFactory port(Settings settings) {
+        return new PortFactory(settings);
+    }
+
+    record PortFactory(Settings settings) implements FactoryBean<OptionalInt> {
+        @Override
+        public OptionalInt getObject() {
+            return OptionalInt.of(settings.inFactory);
+        }
+
+        @Override
+        public Class<?> getObjectType() {
+            return OptionalInt.class;
+        }
+    }
 
     @ConfigurationProperties("limits")
     record Limits(@DefaultValue("1") int maxAmount) {}
@@ -65,6 +84,7 @@ class Shop {
         private int atReady;
         private int inExpression;
         private int inChild;
+        private int inFactory;
         private int base;
         private int derived;
         private boolean flag;
@@ -99,6 +119,10 @@ class Shop {
 
         public void setInLambda(int inLambda) {
             this.inLambda = inLambda;
+        }
+
+        public void setInFactory(int inFactory) {
+            this.inFactory = inFactory;
         }
 
         public void setAtReady(int atReady) {

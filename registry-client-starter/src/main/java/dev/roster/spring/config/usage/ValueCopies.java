@@ -23,12 +23,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.asm.Type;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.annotation.ScannedGenericBeanDefinition;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -60,8 +62,9 @@ final class ValueCopies {
     /** A method of a bean that may be called only once. Positions follow the order of the beans. */
     private record Entry(int position, DefinedBean bean, MethodCode method, CallTime time) {}
 
-    ValueCopies(ConfigurableListableBeanFactory factory, List<DefinedBean> beans) {
+    ValueCopies(ConfigurableListableBeanFactory factory, List<DefinedBean> defined) {
         this.factory = factory;
+        List<DefinedBean> beans = defined.stream().flatMap(this::withItsFactory).toList();
         if (AutoConfigurationPackages.has(factory)) {
             packages.addAll(AutoConfigurationPackages.get(factory));
         }
@@ -104,6 +107,16 @@ final class ValueCopies {
         entriesOf(graph.withCallers(copying, false)).stream()
                 .filter(entry -> entry.bean().definition().isSingleton() && entry.time() != CallTime.UNKNOWN)
                 .forEach(entry -> reflectiveCopiers.putIfAbsent(entry.bean().name(), entry.position()));
+    }
+
+    /** The type of a bean that a {@link FactoryBean} makes is that of the product, while the factory's code reads values. */
+    private Stream<DefinedBean> withItsFactory(DefinedBean bean) {
+        return factory.containsSingleton(bean.name())
+                && factory.getSingleton(bean.name()) instanceof FactoryBean<?> maker
+                        ? Stream.of(bean,
+                                new DefinedBean(bean.name(), ClassUtils.getUserClass(maker), bean.definition(),
+                                        bean.factoryMethod(), null, false, false))
+                        : Stream.of(bean);
     }
 
     /** Returns whether a class is in the packages of the application, as opposed to a library. */
