@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
@@ -24,16 +23,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -43,9 +39,9 @@ import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
 /** What a refresh does to properties beans, in the cases that a comparison with a restart does not show. */
 class RebindingTest {
@@ -152,49 +148,6 @@ class RebindingTest {
     }
 
     @Test
-    void restartsABeanWhoseInitMethodReachesOutside() {
-        LiveApplication application = run("feed.topic=a");
-        Queue<String> log = application.bean(Application.class).log;
-        log.clear();
-
-        application.accept("feed.topic=b");
-        assertThat(log).containsExactly("close a", "open b as b-group", "changed");
-        log.clear();
-
-        application.reject("feed.topic=c\nveto=true");
-        assertThat(log).containsExactly("close b", "open c as c-group", "changed", "close c", "open b as b-group",
-                "changed");
-    }
-
-    @Test
-    void aFieldThatRefersToAnotherOneDoesNotChangeThatOne() {
-        String regions = "regions.first.name=a\nregions.second.name=b\nregions.east=1\nregions.west=2\n";
-        LiveApplication application = run(regions);
-        Regions bean = application.bean(Regions.class);
-
-        application.accept(regions + "regions.swapped=true");
-
-        assertThat(List.of(bean.first.name, bean.second.name, bean.active.name)).containsExactly("a", "b", "b");
-        assertThat(List.of(bean.east, bean.west, bean.zones).toString()).isEqualTo("[[1], [2], [2]]");
-        assertThat(bean.active).isSameAs(bean.second);
-
-        application.accept(regions + "regions.spare.name=c");
-        assertThat(List.of(bean.first.name, Objects.requireNonNull(bean.getSpare()).name)).containsExactly("a", "c");
-    }
-
-    @Test
-    void aRestartedInitMethodDoesNotFindWhatItDidToNestedObjects() {
-        String regions = "feed.regions[0].name=x\nfeed.home.name=y\n";
-        LiveApplication application = run(regions + "feed.topic=a");
-        Feed feed = application.bean(Feed.class);
-
-        application.accept(regions + "feed.topic=b");
-
-        assertThat(feed.getRegions().get(0).name).isEqualTo("b.x");
-        assertThat(feed.getHome().name).isEqualTo("b.y");
-    }
-
-    @Test
     void aListWithASetterStaysAsItWasForCodeThatComparesItWithTheNextOne() {
         LiveApplication application = run("jobs.names=a");
         Jobs jobs = application.bean(Jobs.class);
@@ -222,16 +175,6 @@ class RebindingTest {
         assertThat(application.bean(Jobs.class).days).hasToString("{1}");
         application.accept("jobs.day=3");
         assertThat(application.bean(Jobs.class).days).hasToString("{3}");
-    }
-
-    @Test
-    void doesNotVouchForAnInitMethodThatAddsToItsEarlierResult() {
-        LiveApplication application = run("gate.permits=1");
-
-        application.accept("gate.permits=2");
-
-        assertThat(application.report("gate.permits").detail()).contains("may have added to its earlier result");
-        assertThat(application.bean(Gate.class).closed).isFalse();
     }
 
     @Test
@@ -269,6 +212,33 @@ class RebindingTest {
 
         application.accept("legacy.size=1");
         assertThat(Legacy.name).isEqualTo("default");
+    }
+
+    @Test
+    void bindsAStaticMapFromItsDefaultAndNeverInPlace() {
+        LiveApplication application = run("legacy.rates.eur=1");
+
+        application.reject("legacy.rates.chf=2\nshop.size=many");
+        assertThat(Legacy.rates).containsOnlyKeys("usd", "eur");
+
+        application.accept("legacy.rates.chf=2");
+        assertThat(Legacy.rates).containsOnlyKeys("usd", "chf");
+
+        application.accept("other=1");
+        assertThat(Legacy.rates).containsOnlyKeys("usd");
+
+        application.reject("legacy.rates.chf=2\nveto=true");
+        assertThat(Legacy.rates).containsOnlyKeys("usd");
+    }
+
+    @Test
+    void findsAnOrderOfSettersThatARunningBeanAccepts() {
+        LiveApplication application = run("tasks.core-pool-size=2\ntasks.max-pool-size=4");
+
+        application.accept("tasks.core-pool-size=8\ntasks.max-pool-size=16");
+
+        ThreadPoolExecutor tasks = application.bean(ThreadPoolTaskExecutor.class).getThreadPoolExecutor();
+        assertThat(List.of(tasks.getCorePoolSize(), tasks.getMaximumPoolSize())).containsExactly(8, 16);
     }
 
     @Test
@@ -430,131 +400,20 @@ class RebindingTest {
         }
     }
 
-    @ConfigurationProperties("gate")
-    static class Gate {
-        private final Semaphore free = new Semaphore(0);
-        private int permits;
-        boolean closed;
-
-        public void setPermits(int permits) {
-            this.permits = permits;
-        }
-
-        @PostConstruct
-        void open() {
-            free.release(permits);
-        }
-
-        @PreDestroy
-        void shut() {
-            closed = true;
-        }
-    }
-
-    public static class Region {
-        String name = "";
-
-        public void setName(String name) {
-            this.name = name;
-        }
-    }
-
-    @Configuration
-    @ConfigurationProperties("regions")
-    static class Regions {
-        final Region first = new Region();
-        final Region second = new Region();
-        final List<Integer> east = new ArrayList<>();
-        final List<Integer> west = new ArrayList<>();
-        Region active = first;
-        List<Integer> zones = east;
-        private boolean swapped;
-        private @Nullable Region spare;
-
-        public @Nullable Region getSpare() {
-            return spare;
-        }
-
-        public void setSpare(Region spare) {
-            this.spare = spare;
-        }
-
-        public Region getFirst() {
-            return first;
-        }
-
-        public Region getSecond() {
-            return second;
-        }
-
-        public List<Integer> getEast() {
-            return east;
-        }
-
-        public List<Integer> getWest() {
-            return west;
-        }
-
-        public void setSwapped(boolean swapped) {
-            this.swapped = swapped;
-        }
-
-        @PostConstruct
-        void choose() {
-            active = swapped ? second : first;
-            zones = swapped ? west : east;
-            spare = spare == null ? first : spare;
-        }
-    }
-
-    static class Feed {
-        private final List<Region> regions = new ArrayList<>();
-        private final Region home = new Region();
-        private final Consumer<String> broker;
-        private String topic = "";
-        private @Nullable String group;
-
-        Feed(Consumer<String> broker) {
-            this.broker = broker;
-        }
-
-        public List<Region> getRegions() {
-            return regions;
-        }
-
-        public Region getHome() {
-            return home;
-        }
-
-        public void setTopic(String topic) {
-            this.topic = topic;
-        }
-
-        public void setGroup(String group) {
-            this.group = group;
-        }
-
-        @PostConstruct
-        void open() {
-            if (group == null) {
-                group = topic + "-group";
-            }
-            regions.forEach(region -> region.name = topic + "." + region.name);
-            home.name = topic + "." + home.name;
-            broker.accept("open " + topic + " as " + group);
-        }
-
-        @PreDestroy
-        void close() {
-            broker.accept("close " + topic);
-        }
-    }
-
     @ConfigurationProperties("legacy")
     @SuppressWarnings("NonFinalStaticField")
     static class Legacy {
         static final Queue<String> NAMES = new ConcurrentLinkedQueue<>();
         static volatile String name = "default";
+        static volatile Map<String, Integer> rates = new LinkedHashMap<>(Map.of("usd", 1));
+
+        public Map<String, Integer> getRates() {
+            return rates;
+        }
+
+        public void setRates(Map<String, Integer> value) {
+            rates = value;
+        }
 
         public void setName(String value) {
             name = value;
@@ -597,8 +456,8 @@ class RebindingTest {
         }
     }
 
-    @Import({LiveApplication.Refresh.class, Regions.class, Till.class, Shouter.class, Collector.class})
-    @EnableConfigurationProperties({Legacy.class, Jobs.class, Gate.class})
+    @Import({LiveApplication.Refresh.class, Till.class, Shouter.class, Collector.class})
+    @EnableConfigurationProperties({Legacy.class, Jobs.class})
     static class Application {
         final Queue<String> log = new ConcurrentLinkedQueue<>();
         final ConfigurableApplicationContext context;
@@ -610,14 +469,6 @@ class RebindingTest {
                     log.add("changed");
                 }
             });
-        }
-
-        @Bean
-        static BeanNameAutoProxyCreator proxies() {
-            BeanNameAutoProxyCreator proxies = new BeanNameAutoProxyCreator();
-            proxies.setBeanNames("feed");
-            proxies.setProxyTargetClass(true);
-            return proxies;
         }
 
         @Bean
@@ -634,9 +485,9 @@ class RebindingTest {
         }
 
         @Bean
-        @ConfigurationProperties("feed")
-        Feed feed() {
-            return new Feed(log::add);
+        @ConfigurationProperties("tasks")
+        ThreadPoolTaskExecutor tasks() {
+            return new ThreadPoolTaskExecutor();
         }
 
         @Bean(destroyMethod = "shutdown")

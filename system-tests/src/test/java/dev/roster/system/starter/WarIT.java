@@ -86,6 +86,7 @@ class WarIT {
             Future<?> calls = threads.submit(() -> {
                 while (calling.get()) {
                     responses.add(get(caller.port(), "/call").get());
+                    // Paces the calls, so that they leave the processors to the deployments.
                     Thread.sleep(10);
                 }
                 return null;

@@ -33,6 +33,7 @@ final class BeanUpdate {
     private final Map<ConfigurationPropertyName, String> changed;
     private final Predicate<ConfigurationPropertyName> isSet;
     private final @Nullable Twins twins;
+    private final List<Difference> changesOfInit;
     private final List<Difference> differences = new ArrayList<>();
     private final List<OutsideSetters.Call> calls = new ArrayList<>();
     private final Map<String, String> doubts = new HashMap<>();
@@ -53,6 +54,7 @@ final class BeanUpdate {
         this.changed = changed;
         this.isSet = isSet;
         this.twins = newTwin == null ? null : new Twins(bean.previousTwin(), newTwin.get());
+        this.changesOfInit = twins != null && initialization.restarts ? bean.changesOfInit() : List.of();
         if (twins != null && newTwin != null) {
             compare(twins, SingletonSupplier.of(newTwin));
         }
@@ -94,6 +96,13 @@ final class BeanUpdate {
         }
         if (initialization.accumulates()) {
             doubt(bean.prefix, "its init method ran again, and may have added to its earlier result");
+        }
+        if (initialization.keepsWhatWasRemoved()) {
+            Stream.concat(changed.keySet().stream().filter(isSet.negate()),
+                    differences.stream().filter(found -> Containers.losesElements(found.before(), found.after()))
+                            .map(found -> nameOf(found.path())))
+                    .forEach(
+                            name -> doubt(name, "its init method may have left the earlier value outside of the bean"));
         }
         // A source may also have changed in place, without a name to show for it.
         Stream.concat(changed.keySet().stream(), differences.stream().map(found -> nameOf(found.path())))
@@ -202,7 +211,8 @@ final class BeanUpdate {
             initialization.stop(bean.live);
         }
         if (twin == null) {
-            PartialBinding.bindOnly(bean.factory, bean.live, bean.name(), listsAsWholes(), false);
+            PartialBinding.bindOnly(bean.factory, bean.live, bean.name(), listsAsWholes(), false,
+                    bean.setters::staticDefault);
             changed.keySet().stream().filter(isSet.negate()).forEach(this::doubtDefault);
         } else {
             Runnable writes = preparation.get();
@@ -218,6 +228,7 @@ final class BeanUpdate {
         }
         if (initialization.restarts) {
             initialization.start(bean.live);
+            bean.noteInitialized();
         }
     }
 
@@ -229,20 +240,21 @@ final class BeanUpdate {
         doubt(property, "it was removed, and its default is not known");
     }
 
-    /** An init method that fills in or normalizes a property, or adds to a container, must not find its earlier result. */
+    /**
+     * An init method that fills in or normalizes a property, or adds to a container, must not find its earlier result. What
+     * it has changed is known from the bean itself; its byte code only tells which of that it may read.
+     */
     private void resetForInitMethods(Object twin) {
         MethodEffects does = initialization.effects;
         IdentityHashMap<Object, Object> self = new IdentityHashMap<>();
         self.put(twin, bean.live);
         StateCopy copier = bean.copier(self);
-        boolean mayChangeElements = does.written.stream()
-                .anyMatch(name -> Members.of(twin).field(Members.key(name)) == null);
-        Stream<Difference> ofInit = Difference
-                .between(bean.live, twin, path -> does.written.contains(path.get(path.size() - 1).getName())).stream()
+        Stream<Difference> ofInit = changesOfInit.stream()
                 .filter(found -> !found.path().isEmpty() && does.read.contains(found.field().getName()))
-                .filter(found -> does.updated.contains(found.field().getName())
-                        ? isProperty(found, twin) || found.isOfContainers()
-                        : isProperty(found, twin) && found.isOfContainers() && mayChangeElements);
+                .filter(found -> Members.read(twin, found.path().subList(0, found.path().size() - 1)) != null)
+                .map(found -> new Difference(found.path(), found.after(), Members.read(twin, found.path())))
+                .filter(found -> isProperty(found, twin)
+                        || (found.isOfContainers() && does.updated.contains(found.field().getName())));
         // Such as a mark that the bean is closed.
         Stream<Difference> ofDestruction = fieldsOf(List.of(), twin, initialization.destruction.written)
                 .filter(found -> !does.written.contains(found.field().getName()) && !found.isOfContainers()

@@ -2,6 +2,7 @@ package dev.roster.spring.config.rebind;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -104,6 +105,18 @@ final class Containers {
                 merged.removeIf(element -> removed.stream().anyMatch(gone -> Difference.isSame(gone, element)));
             }
         }
+    }
+
+    /** Returns whether a collection or an array has an element that its successor lacks. */
+    static boolean losesElements(@Nullable Object before, @Nullable Object after) {
+        return !without(elementsOf(before), elementsOf(after)).isEmpty();
+    }
+
+    private static Collection<?> elementsOf(@Nullable Object value) {
+        if (value instanceof Object[] array) {
+            return Arrays.asList(array);
+        }
+        return value instanceof Collection<?> elements ? elements : List.of();
     }
 
     private static List<Object> without(Collection<?> elements, Collection<?> others) {

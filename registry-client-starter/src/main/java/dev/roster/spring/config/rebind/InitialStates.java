@@ -18,7 +18,7 @@ import org.springframework.core.PriorityOrdered;
 
 /**
  * Finds the singletons that a refresh can rebind, and has each one's state copied before and after Spring Boot binds it,
- * and when the application is ready. Data sources are left to the package {@code pool}.
+ * after its init methods, and when the application is ready. Data sources are left to the package {@code pool}.
  */
 public final class InitialStates
         implements
@@ -55,6 +55,15 @@ public final class InitialStates
                     .filter(found -> found.definition().isSingleton() && found.prefix() != null
                             && !found.constructorBound())
                     .ifPresent(found -> beans.put(name, new PropertiesBean(factory, found, targetOf(bean))));
+        }
+        return bean;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        PropertiesBean found = beans.get(name);
+        if (found != null && context.getBeanFactory().isCurrentlyInCreation(name)) {
+            found.noteInitialized();
         }
         return bean;
     }

@@ -129,6 +129,11 @@ final class Initialization {
         return restarts && effects.addsOutside && !effects.empties && !destruction.reachesOutside;
     }
 
+    /** Returns whether a restart may leave in place what the init methods have done with a value that is now gone. */
+    boolean keepsWhatWasRemoved() {
+        return restarts && effects.writesOutsideByValue && !effects.empties && !destruction.unregisters;
+    }
+
     /** Finishes a twin that has been bound. */
     void finish(Object twin) {
         adjusting.forEach(processor -> processor.postProcessBeforeInitialization(twin, name));

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.Handle;
+import org.springframework.asm.Label;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
@@ -53,6 +54,7 @@ final class MethodEffects extends MethodVisitor {
     private static final Pattern REMOVING = Pattern
             .compile("(remove|delete|unregister|deregister|unbind|unsubscribe).*");
     private static final Pattern ADDING = Pattern.compile("(add|putAll|release|offer|append).*");
+    private static final Pattern KEYED = Pattern.compile("(add|put|compute|merge|register).*");
     private static final Pattern CLOSING = Pattern.compile("close|dispose|shutdown.*");
 
     /** The names of the fields that they assign or clear. */
@@ -71,6 +73,9 @@ final class MethodEffects extends MethodVisitor {
     boolean unregisters;
     /** Whether they add to a static container, or to an object whose code cannot be followed. */
     boolean addsOutside;
+    /** Whether it depends on the values where or whether they write outside, as with a key of a static map. */
+    boolean writesOutsideByValue;
+
     boolean empties;
     boolean readsEnvironment;
     boolean callsSetter;
@@ -83,6 +88,7 @@ final class MethodEffects extends MethodVisitor {
     private final Set<String> containersRead = new HashSet<>();
     private final Set<String> created = new HashSet<>();
     private boolean readsStaticContainer;
+    private boolean branches;
     private String lastRead = "";
 
     /**
@@ -147,7 +153,10 @@ final class MethodEffects extends MethodVisitor {
         callsSetter |= name.startsWith("set");
         unregisters |= REMOVING.matcher(name).matches() && !owner.endsWith("/ThreadLocal");
         changesSharedState |= (name.startsWith("register") || MUTATING.matcher(name).matches()) && isOtherBean(type);
-        empties |= unregisters || name.matches("(clear|reset|drain).*");
+        writesOutsideByValue |= KEYED.matcher(name).matches()
+                ? isOtherBean(type) || (readsStaticContainer && Containers.isContainer(type))
+                : branches && name.startsWith("set") && (opcode == Opcodes.INVOKESTATIC || isOtherBean(type));
+        empties |= REMOVING.matcher(name).matches() || name.matches("(clear|reset|drain).*");
         if (CLOSING.matcher(name).matches()) {
             closed.add(lastRead);
         }
@@ -229,6 +238,7 @@ final class MethodEffects extends MethodVisitor {
             reachesOutside |= shared;
             readsStaticContainer |= shared && field != null && Containers.isContainer(field.getType());
             changesSharedState |= assigns || readsStaticContainer;
+            writesOutsideByValue |= assigns && branches && !descriptor.equals(Type.getDescriptor(bean));
             unregisters |= assigns && descriptor.startsWith("L");
         }
     }
@@ -236,6 +246,11 @@ final class MethodEffects extends MethodVisitor {
     private static boolean isConstant(Field field) {
         return Modifier.isFinal(field.getModifiers()) && !(Containers.isContainer(field.getType())
                 && field.trySetAccessible() && Containers.isMutable(ReflectionUtils.getField(field, null)));
+    }
+
+    @Override
+    public void visitJumpInsn(int opcode, Label target) {
+        branches = true;
     }
 
     @Override

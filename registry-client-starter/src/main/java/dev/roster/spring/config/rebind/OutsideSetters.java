@@ -48,9 +48,17 @@ final class OutsideSetters {
         this.prefix = prefix;
         this.live = live;
         ReflectionUtils.doWithFields(ClassUtils.getUserClass(live),
-                field -> statics.put(Members.key(field.getName()), field.get(null)),
+                field -> statics.put(Members.key(field.getName()), new StateCopy().ofValue(field.get(null))),
                 field -> Modifier.isStatic(field.getModifiers()) && !Modifier.isFinal(field.getModifiers())
-                        && field.trySetAccessible());
+                        && Members.of(live).hasSetter(field) && field.trySetAccessible());
+    }
+
+    /** Returns a copy of the default of a property that is kept in a static field; null for any other. */
+    @Nullable
+    Object staticDefault(ConfigurationPropertyName property) {
+        return statics.isEmpty() || !prefix.isParentOf(property)
+                ? null
+                : new StateCopy().ofValue(statics.get(property.getLastElement(Form.UNIFORM)));
     }
 
     boolean anyReachesOutside() {
@@ -114,20 +122,22 @@ final class OutsideSetters {
         List<ConfigurationPropertyName> bound = calls.stream().filter(call -> call.setter() != null).map(Call::name)
                 .filter(isSet).toList();
         if (!bound.isEmpty()) {
-            PartialBinding.bindOnly(beans, live, bean, bound, true);
+            PartialBinding.bindOnly(beans, live, bean, bound, true, this::staticDefault);
         }
         return calls.stream().filter(call -> !isSet.test(call.name()) && !reset(call, twin)).map(Call::name).toList();
     }
 
     /** Takes back what a twin has written into a static field for a property that is not set. */
-    void resetStatics(Collection<ConfigurationPropertyName> unset) {
-        for (ConfigurationPropertyName name : unset) {
-            String key = name.getLastElement(Form.UNIFORM);
-            Method setter = Members.of(live).setters.get(key);
-            if (setter != null && prefix.isParentOf(name) && statics.containsKey(key)) {
-                invoke(setter, live, statics.get(key));
-            }
-        }
+    void resetStatics(Collection<ConfigurationPropertyName> changed, Predicate<ConfigurationPropertyName> isSet) {
+        changed.stream().filter(prefix::isAncestorOf).map(name -> name.chop(prefix.getNumberOfElements() + 1))
+                .distinct()
+                .filter(isSet.negate()).forEach(name -> {
+                    String key = name.getLastElement(Form.UNIFORM);
+                    Method setter = Members.of(live).setters.get(key);
+                    if (setter != null && statics.containsKey(key)) {
+                        invoke(setter, live, staticDefault(name));
+                    }
+                });
     }
 
     private boolean reset(Call call, Object twin) {
@@ -140,7 +150,8 @@ final class OutsideSetters {
         String key = call.name().getLastElement(Form.UNIFORM);
         Field field = Members.of(defaults).field(key);
         if (field == null) {
-            return call.owner().isEmpty() && statics.containsKey(key) && invoke(setter, owner, statics.get(key));
+            return call.owner().isEmpty() && statics.containsKey(key)
+                    && invoke(setter, owner, staticDefault(call.name()));
         }
         return invoke(setter, owner, new StateCopy().ofValue(ReflectionUtils.getField(field, defaults)));
     }

@@ -2,10 +2,13 @@ package dev.roster.spring.config.rebind;
 
 import dev.roster.spring.config.binding.PropertyNames;
 import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindException;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
@@ -34,13 +37,30 @@ public final class PartialBinding implements ConfigurationPropertiesBindHandlerA
         new DirectFieldAccessor(processor(beans)).setPropertyValue("binder.binder", null);
     }
 
-    static void bindAll(BeanFactory beans, Object target, String bean) {
-        processor(beans).postProcessBeforeInitialization(target, bean);
+    /** @param defaults returns the object into which a property is bound in place of its getter's, or null */
+    static void bindAll(BeanFactory beans, Object target, String bean, Defaults defaults) {
+        bind(beans, target, bean, handler -> withDefaults(handler, defaults));
+    }
+
+    /** Supplies what a getter must not, since binding changes that object and the running bean has it too. */
+    interface Defaults extends Function<ConfigurationPropertyName, @Nullable Object> {}
+
+    private static BindHandler withDefaults(BindHandler handler, Defaults defaults) {
+        return new AbstractBindHandler(handler) {
+            @Override
+            @SuppressWarnings("unchecked") // It is a copy of the property's own value.
+            public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> type,
+                    BindContext context) {
+                T value = (T) defaults.apply(name);
+                return super.onStart(name, value == null ? type : type.withSuppliedValue(() -> value), context);
+            }
+        };
     }
 
     /** Converts all values, and calls none of the object's own setters. */
-    static void convertOnly(BeanFactory beans, Object target, String bean, ConfigurationPropertyName prefix) {
-        bind(beans, target, bean, handler -> new Unvalidated(handler) {
+    static void convertOnly(BeanFactory beans, Object target, String bean, ConfigurationPropertyName prefix,
+            Defaults defaults) {
+        bind(beans, target, bean, handler -> new Unvalidated(withDefaults(handler, defaults)) {
             @Override
             public @Nullable Object onSuccess(ConfigurationPropertyName name, Bindable<?> type, BindContext context,
                     Object result) {
@@ -55,8 +75,25 @@ public final class PartialBinding implements ConfigurationPropertiesBindHandlerA
      * @param bySetter whether all have setters, so that a list or map need not be changed in place
      */
     static void bindOnly(BeanFactory beans, Object target, String bean, Collection<ConfigurationPropertyName> names,
-            boolean bySetter) {
-        bind(beans, target, bean, handler -> new Unvalidated(handler) {
+            boolean bySetter, Defaults defaults) {
+        try {
+            bindNamed(beans, target, bean, names, bySetter, defaults);
+        } catch (ConfigurationPropertiesBindException wrongOrder) {
+            // A running object may need another order: a pool's core size cannot grow beyond its old maximum.
+            for (ConfigurationPropertyName name : names) {
+                try {
+                    bindNamed(beans, target, bean, List.of(name), bySetter, defaults);
+                } catch (ConfigurationPropertiesBindException e) {
+                    // The last attempt reports it, if it still fails.
+                }
+            }
+            bindNamed(beans, target, bean, names, bySetter, defaults);
+        }
+    }
+
+    private static void bindNamed(BeanFactory beans, Object target, String bean,
+            Collection<ConfigurationPropertyName> names, boolean bySetter, Defaults defaults) {
+        bind(beans, target, bean, handler -> new Unvalidated(withDefaults(handler, defaults)) {
             @Override
             public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> type,
                     BindContext context) {
@@ -73,7 +110,7 @@ public final class PartialBinding implements ConfigurationPropertiesBindHandlerA
     private static void bind(BeanFactory beans, Object target, String bean, UnaryOperator<BindHandler> restriction) {
         NEXT.set(restriction);
         try {
-            bindAll(beans, target, bean);
+            processor(beans).postProcessBeforeInitialization(target, bean);
         } finally {
             NEXT.remove();
         }

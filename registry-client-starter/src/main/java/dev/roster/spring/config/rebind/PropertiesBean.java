@@ -41,6 +41,8 @@ final class PropertiesBean {
     private volatile @Nullable Object unbound;
     /** The twin whose values it has. Until {@link #finishFirstTwin}, that twin is only bound. */
     private volatile @Nullable Object current;
+    /** The state right after its init methods have last run on it. */
+    private volatile @Nullable Object initialized;
     private volatile @Nullable Object whenReady;
     private boolean firstTwinFinished;
     private @Nullable Boolean hasInitMethod;
@@ -59,6 +61,19 @@ final class PropertiesBean {
 
     void bound() {
         current = snapshot();
+    }
+
+    void noteInitialized() {
+        initialized = snapshot();
+    }
+
+    /** Returns what its init methods have changed in the running bean, compared with the twin that it has. */
+    List<Difference> changesOfInit() {
+        Object result = initialized;
+        return result == null
+                ? List.of()
+                : Difference.between(current(), result,
+                        path -> initialization().effects.written.contains(path.get(path.size() - 1).getName()));
     }
 
     void applicationReady() {
@@ -152,7 +167,8 @@ final class PropertiesBean {
 
     /** Converts its properties without calling its setters. */
     void convertProperties() {
-        PartialBinding.convertOnly(factory, copy(Objects.requireNonNull(unbound)), name(), prefix);
+        PartialBinding.convertOnly(factory, copy(Objects.requireNonNull(unbound)), name(), prefix,
+                setters::staticDefault);
     }
 
     /**
@@ -199,7 +215,7 @@ final class PropertiesBean {
         Object twin = copy(state, standIns);
         if (bind) {
             injections().forEach(injection -> injection.write(twin, injection.resolve(factory)));
-            PartialBinding.bindAll(factory, twin, name());
+            PartialBinding.bindAll(factory, twin, name(), setters::staticDefault);
         }
         initialization().finish(twin);
         return originals.isEmpty() ? twin : copy(twin, originals);

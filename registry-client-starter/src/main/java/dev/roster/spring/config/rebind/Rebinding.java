@@ -230,7 +230,7 @@ public final class Rebinding {
         for (PropertiesBean bean : tried) {
             // For the side effects: a setter may write a static field, and Actuator shows what was bound last.
             worksWithOldValues(bean, () -> bean.newTwin(injectedInto(bean), other -> other.live));
-            bean.setters.resetStatics(changed.keySet().stream().filter(name -> !isSet(name)).toList());
+            bean.setters.resetStatics(changed.keySet(), this::isSet);
         }
         if (failure != null) {
             throw failure;
