@@ -18,7 +18,7 @@ Run and build:
   cluster restart N             start member N again, in this terminal
   cluster upgrade               restart those three one after another, with the sources as they are now
   cluster upgrade --restart=…   rolling upgrade or rollback of any cluster (docs/operating/upgrade.md)
-  cluster finalize              finalize an upgrade, after which it cannot be rolled back
+  cluster finalize              save a backup and finalize an upgrade now
   agent --roster.agent.servers=… [--property=value …]
                                 serve this host's programs, also while the servers are down (docs/operating/agent.md)
   samples [--url=… …]           start the two sample applications against the running server

@@ -6158,7 +6158,7 @@ paths:
       summary: Block a person
       description: |
         Role admin. All accounts of the person get 401, their console sessions and streams end, and their pending approvals are
-        held. Local admins are never blocked, and callers cannot block themselves. Needs a finalized upgrade.
+        held. Local admins are never blocked, and callers cannot block themselves.
       parameters:
         - $ref: '#/components/parameters/account'
       requestBody:
@@ -7296,8 +7296,12 @@ paths:
       tags: [cluster]
       summary: Finalize an upgrade
       description: >-
-        Raises the data version to the newest one. Earlier releases can then neither join the cluster nor open its data. Every member
-        must be reachable and upgraded. Does nothing if the upgrade is finalized already. Role admin.
+        Saves a backup in this member's data directory, and raises the data version to the newest one. Earlier releases can then neither
+        join the cluster nor open its data. The leader does this by itself once all members are healthy on the new release. Does nothing if the
+        upgrade is finalized already. Role admin.
+      parameters:
+        - {name: backup, in: query, description: Whether to save the backup first, schema: {type: boolean, default: true}}
+        - {name: skipUnhealthy, in: query, description: Whether to go on without members that are unreachable or stalled, schema: {type: boolean, default: false}}
       responses:
         '200':
           description: The cluster afterwards
@@ -7305,7 +7309,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ClusterStatus'}
-              example: {member: a, leader: a, term: 3, revision: 4711, members: [{id: a, voter: true, reachable: true}], dataVersion: 6, finalized: true}
+              example: {member: a, leader: a, term: 3, revision: 4711, members: [{id: a, voter: true, reachable: true}], dataVersion: 8, finalized: true}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
@@ -9489,7 +9493,7 @@ components:
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Unavailable:
       description: |
-        `no-leader`, `provider-away`, `git-unavailable`, `overloaded`, `disk-full`, `state-full` or `revision-ahead`: nothing was changed (`outcome` is
+        `no-leader`, `upgrade-in-progress`, `provider-away`, `git-unavailable`, `overloaded`, `disk-full`, `state-full` or `revision-ahead`: nothing was changed (`outcome` is
         `not-done`). Or `secrets-unavailable`: there is no master key that encrypts or decrypts; nothing was changed. Or `outcome-unknown`: the
         change may have been made, or may yet be.
       headers: {Retry-After: {$ref: '#/components/headers/Retry-After'}}
@@ -13329,6 +13333,7 @@ components:
             - state-full
             - secrets-unavailable
             - no-leader
+            - upgrade-in-progress
             - git-unavailable
             - provider-away
             - revision-ahead

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,6 +59,10 @@ public final class ClusterCommand {
         @Nullable
         Set<String> skipped;
 
+        @Option(names = "--repair", paramLabel = "NAME", description = "A member that is down or not ready, to restart first.")
+        @Nullable
+        String repair;
+
         @Option(names = "--timeout", paramLabel = "TIME", description = "Timeout for the command, and then for the member to catch up. Default: 5m.")
         String timeout = "5m";
 
@@ -96,22 +101,36 @@ public final class ClusterCommand {
                 replica -> out
                         .println(replica.id() + " is a read replica, and is restarted only if --members names it"));
         HttpClient http = server.client();
-        return new RollingUpgrade(
+        RollingUpgrade upgrade = new RollingUpgrade(
                 cluster.members().stream().map(ClusterStatus.Member::id).filter(addresses::containsKey).toList(),
                 new HttpFleet(http, server.authorization(), cluster, addresses, steps.managementPort, steps.restart,
                         plan.timeout()),
                 plan,
-                out::println).run();
+                out::println);
+        if (steps.repair != null) {
+            upgrade.repair(steps.repair);
+        }
+        return upgrade.run();
     }
 
-    @Command(name = "finalize", description = "Finalizes an upgrade. Earlier releases can no longer read the data afterwards.", footer = "%nExample: bin/roster cluster finalize --url=https://a.example.org:7400 --token-file=admin.token")
-    String finalizeUpgrade() throws IOException, Refused {
+    @Command(name = "finalize", description = "Saves a backup and finalizes an upgrade now. Earlier releases can no longer read the data afterwards.", footer = "%nExample: bin/roster cluster finalize --url=https://a.example.org:7400 --token-file=admin.token")
+    String finalizeUpgrade(
+            @Option(names = "--no-backup", description = "Do not save a backup first.") boolean noBackup,
+            @Option(names = "--skip-unhealthy", description = "Go on without members that are unreachable or stalled.") boolean skipUnhealthy)
+            throws IOException, Refused {
         ClusterStatus before = read("/api/v1/cluster", ClusterStatus.class);
         if (before.finalized() == null) {
             throw new Refused(before.member() + " runs an older version or is still starting. Nothing was changed:"
                     + " upgrade all members, and wait until they are ready.");
         }
-        try (InputStream response = server.call("POST", "/api/v1/cluster/finalize", "")) {
+        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        if (noBackup) {
+            query.add("backup=false");
+        }
+        if (skipUnhealthy) {
+            query.add("skipUnhealthy=true");
+        }
+        try (InputStream response = server.call("POST", "/api/v1/cluster/finalize" + query, "")) {
             return (before.finalized() ? "There is nothing to finalize" : "The upgrade is finalized")
                     + ": the cluster writes data version "
                     + JsonMapper.shared().readValue(response, ClusterStatus.class).dataVersion() + ".";

@@ -2,6 +2,7 @@ package dev.roster.cli.admin;
 
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.cli.command.Refused;
+import java.lang.module.ModuleDescriptor.Version;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,12 +14,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts the members of a cluster one at a time, the leader last and after a leadership transfer. A member is
- * restarted only when all are healthy, so a failure takes down at most one. Uses only requests that the oldest release
+ * restarted only when all are healthy, so a failure takes down at most one. Uses only requests that the previous release
  * supports, so it can also downgrade. Single use, not thread-safe.
  */
 final class RollingUpgrade {
@@ -28,6 +31,7 @@ final class RollingUpgrade {
     private static final Duration AT_FIRST = Duration.ofSeconds(10);
 
     private static final int HAND_OVERS = 5;
+    private static final Pattern SERIES = Pattern.compile("\\d+\\.\\d+");
 
     private final Fleet fleet;
     private final Plan plan;
@@ -86,6 +90,27 @@ final class RollingUpgrade {
         this.done = new LinkedHashSet<>(plan.skipped().stream().sorted().toList());
     }
 
+    /** Restarts a member that is down or not ready, which would keep {@link #run} from beginning. */
+    void repair(String member) throws Refused, InterruptedException {
+        if (!members.contains(member)) {
+            throw new Refused("--repair=" + member + " is not a member: the members are " + members + ".");
+        }
+        if (isReady(member)) {
+            throw new Refused("Nothing was restarted: " + member + " is ready, and needs no --repair.");
+        }
+        say.accept(member + " restarts");
+        fleet.restart(member);
+        awaitWell(Map.of(), plan.timeout(), Duration.ZERO);
+    }
+
+    private boolean isReady(String member) throws InterruptedException {
+        try {
+            return fleet.look(member).ready();
+        } catch (Refused e) {
+            return false;
+        }
+    }
+
     /** Returns the final summary. */
     String run() throws Refused, InterruptedException {
         begin();
@@ -101,7 +126,8 @@ final class RollingUpgrade {
             restarted++;
         }
         if (Boolean.FALSE.equals(of(leader()).status().finalized())) {
-            say.accept("The upgrade is not finalized. Once you need no rollback, run 'bin/roster cluster finalize'.");
+            say.accept("The leader saves a backup and finalizes the upgrade once all members have been healthy for a"
+                    + " while. 'bin/roster members' shows when it is done.");
         }
         return "Restarted " + restarted + " of " + members.size() + " members. All are healthy, and " + leader()
                 + " leads.";
@@ -119,7 +145,7 @@ final class RollingUpgrade {
             awaitWell(Map.of(), AT_FIRST.plus(watched), watched);
         } catch (Refused e) {
             throw new Refused("Nothing was restarted: " + e.getMessage()
-                    + " All members must be healthy first; repair or remove those that are not.");
+                    + " All members must be healthy first; remove one that is not, or name it in --repair.");
         }
         long voters = members.stream().filter(this::votes).count();
         if (voters < 3 && !plan.outage()) {
@@ -143,6 +169,11 @@ final class RollingUpgrade {
     }
 
     private void upgrade(String member) throws Refused, InterruptedException {
+        if (Boolean.TRUE.equals(of(member).status().finalized())
+                && isEarlierSeries(plan.version(), of(member).self().version())) {
+            throw new Refused("the upgrade is finalized, so " + plan.version() + " could not open its data."
+                    + " To go back, restore a backup; see docs/operating/upgrade.md.");
+        }
         relieve(member);
         long began = fleet.nanoTime();
         Map<String, String> replaced = Map.of(member, of(member).process());
@@ -156,6 +187,14 @@ final class RollingUpgrade {
                     + ". Check that the --restart command installs the new program.");
         }
         say.accept(member + " runs " + runs + " and has caught up (" + since(began).toSeconds() + " s)");
+    }
+
+    /** Releases that differ only in their patch number share a data version. False if a version is not known. */
+    private static boolean isEarlierSeries(@Nullable String target, @Nullable String running) {
+        Matcher one = SERIES.matcher(Objects.requireNonNullElse(target, ""));
+        Matcher other = SERIES.matcher(Objects.requireNonNullElse(running, ""));
+        return one.lookingAt() && other.lookingAt()
+                && Version.parse(one.group()).compareTo(Version.parse(other.group())) < 0;
     }
 
     private void relieve(String member) throws Refused, InterruptedException {

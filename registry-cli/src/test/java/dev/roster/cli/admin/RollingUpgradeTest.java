@@ -43,6 +43,7 @@ class RollingUpgradeTest {
         private long millis;
         private long nextAnswerMillis;
         private boolean clings;
+        private boolean finalized;
         private Consumer<Member> program = member -> member.version = "2.0";
 
         Fake(String... names) {
@@ -63,7 +64,7 @@ class RollingUpgradeTest {
                     .toList();
             // A revision every millisecond: nobody is ever asked at the same one twice.
             return new Seen(
-                    new ClusterStatus("id", name, leader, 1, 1_000_000 + millis - member.lag, all, 2, null, null),
+                    new ClusterStatus("id", name, leader, 1, 1_000_000 + millis - member.lag, all, 2, finalized, null),
                     member.ready, member.process + "/" + (member.crashes ? millis / 4000 : 0));
         }
 
@@ -78,7 +79,8 @@ class RollingUpgradeTest {
 
         @Override
         public void restart(String name) {
-            assertThat(members.values()).as("the others").allMatch(other -> other.backAt <= millis);
+            assertThat(members.entrySet()).as("the others")
+                    .allMatch(other -> other.getKey().equals(name) || other.getValue().backAt <= millis);
             steps.add(name);
             Member member = members.get(name);
             member.process++;
@@ -128,6 +130,26 @@ class RollingUpgradeTest {
         fleet.members.get("c").backAt = Long.MAX_VALUE;
 
         assertThatThrownBy(() -> run(ANY)).hasMessageContainingAll("Nothing was restarted", "c does not respond");
+        assertThat(fleet.steps).isEmpty();
+    }
+
+    @Test
+    void finishesAStalledUpgradeByRestartingTheMemberThatIsAwayFirst() throws Exception {
+        fleet.members.get("b").backAt = Long.MAX_VALUE;
+        RollingUpgrade upgrade = new RollingUpgrade(List.of("a", "b", "c"), fleet, to("2.0"), said::add);
+        assertThatThrownBy(() -> upgrade.repair("c")).hasMessageContaining("c is ready");
+
+        upgrade.repair("b");
+        upgrade.run();
+
+        assertThat(fleet.steps).containsExactly("b", "c", "a to b", "a");
+    }
+
+    @Test
+    void restartsNoMemberWithAReleaseThatCannotOpenTheData() {
+        fleet.finalized = true;
+
+        assertThatThrownBy(() -> run(to("0.10.3"))).hasMessageContaining("the upgrade is finalized");
         assertThat(fleet.steps).isEmpty();
     }
 

@@ -14,7 +14,6 @@ import dev.roster.server.security.audit.AuditTrail;
 import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.raft.engine.AtomixReplicator;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -36,9 +35,8 @@ class AuditConfiguration {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     @Bean
-    AuditWriter auditWriter(RosterProperties properties, InstantSource clock, SecureRandom random,
-            AtomixReplicator replicator) {
-        return new AuditWriter(properties.cluster().member(), clock, random, replicator.stateMachine()::dataVersion);
+    AuditWriter auditWriter(RosterProperties properties, InstantSource clock, SecureRandom random) {
+        return new AuditWriter(properties.cluster().member(), clock, random);
     }
 
     @Bean

@@ -22,7 +22,6 @@ import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.CaFile;
 import dev.roster.server.settings.FederationProperties;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Store;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -73,8 +72,7 @@ class FederationConfiguration {
     JobList federationJobs(FederationProperties properties, Topology topology, Store store, ClusterView cluster,
             LastContacts contacts, LinkWatch links, ChangeSets sets, AuditLog audit, InstantSource clock,
             SecureRandom random) {
-        BooleanSupplier canWrite = () -> !DataVersion.FEDERATION.isAfter(store.dataVersion())
-                && cluster.state().caughtUp();
+        BooleanSupplier caughtUp = () -> cluster.state().caughtUp();
         Lock turn = new ReentrantLock(true);
         List<Job> jobs = new ArrayList<>();
         jobs.add(Job.loop("federation-links", PAUSE, () -> {
@@ -91,19 +89,19 @@ class FederationConfiguration {
                 failover.awaitChange(PAUSE);
             }
             return true;
-        }).leaderOnly().onlyIf(() -> canWrite.getAsBoolean() && links.isInUse()).whenSkipped(failover::rest));
+        }).leaderOnly().onlyIf(() -> caughtUp.getAsBoolean() && links.isInUse()).whenSkipped(failover::rest));
         for (int i = 0; i < topology.follows().size(); i++) {
             Topology.Source source = topology.follows().get(i);
             Link link = new Link(store, random::nextLong, turn, Objects.requireNonNull(topology.name()), source,
                     remote(properties.follows().get(i), topology.brokenAfter().dividedBy(2)), contacts);
-            jobs.add(Job.loop("federation-link-" + source.name(), PAUSE, link::round).leaderOnly().onlyIf(canWrite));
+            jobs.add(Job.loop("federation-link-" + source.name(), PAUSE, link::round).leaderOnly().onlyIf(caughtUp));
             for (NamespaceName namespace : source.configs().keySet()) {
                 Promotion promotion = new Promotion(store, sets, audit, clock, source, namespace);
                 // Always pauses, so that a burst of publications updates the change set once.
                 jobs.add(Job.loop("federation-promotion-" + source.name() + "/" + namespace, PAUSE, () -> {
                     promotion.round();
                     return false;
-                }).leaderOnly().onlyIf(canWrite));
+                }).leaderOnly().onlyIf(caughtUp));
             }
         }
         return new JobList(jobs);

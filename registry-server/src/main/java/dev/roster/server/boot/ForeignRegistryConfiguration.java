@@ -3,7 +3,6 @@ package dev.roster.server.boot;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
-import dev.roster.server.lifecycle.EarlyVersionAgreement;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.registry.TrafficSplits;
@@ -44,12 +43,5 @@ class ForeignRegistryConfiguration {
     @Bean
     Job registryIndexJob(RegistryIndexes indexes) {
         return Job.every("registry-index", PAUSE, indexes::refresh).startingAtOnce();
-    }
-
-    @Bean
-    @ConditionalOnProtocol({Protocol.EUREKA, Protocol.CONSUL, Protocol.NACOS})
-    Job earlyAgreementJob(Store store, ClusterView cluster) {
-        return Job.every("data-version-agreement", PAUSE,
-                new EarlyVersionAgreement(store, () -> cluster.state().isReady()));
     }
 }

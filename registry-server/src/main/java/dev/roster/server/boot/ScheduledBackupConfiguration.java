@@ -53,7 +53,7 @@ class ScheduledBackupConfiguration {
             Replicator replicator,
             ClusterView cluster, Peers peers, AuditLog audit, BackupMetrics metrics, InstantSource clock) {
         LongSupplier stateBytes = replicator.stateMachine()::bytes;
-        Disk disk = Disk.sparing(data.path(), () -> RESERVE_BYTES + stateBytes.getAsLong());
+        Disk disk = sparedDisk(data, stateBytes);
         Path scratch = data.scratch("backups");
         StagingDirectory bench = new StagingDirectory(scratch, disk, ScratchStore::restore);
         Storage storage = storage(properties, disk, clock);
@@ -68,6 +68,10 @@ class ScheduledBackupConfiguration {
         keeper.open();
         metrics.watch(keeper);
         return keeper;
+    }
+
+    static Disk sparedDisk(DataDirectory data, LongSupplier stateBytes) {
+        return Disk.sparing(data.path(), () -> RESERVE_BYTES + stateBytes.getAsLong());
     }
 
     private static Storage storage(BackupProperties properties, Disk disk, InstantSource clock) {

@@ -2,10 +2,8 @@ package dev.roster.server.boot;
 
 import dev.roster.server.audit.sink.AuditAppenders;
 import dev.roster.server.backup.RestoreSeed;
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.FirstAdminTask;
-import dev.roster.server.lifecycle.InitialDataVersion;
 import dev.roster.server.lifecycle.StartReport;
 import dev.roster.server.security.AccountAuthenticator;
 import dev.roster.server.security.Accounts;
@@ -39,6 +37,7 @@ import dev.roster.server.settings.LdapProperties;
 import dev.roster.server.settings.OidcProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
+import dev.roster.server.upgrade.StartingVersion;
 import dev.roster.server.web.ApiSecurity;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -158,9 +157,9 @@ class SecurityConfiguration {
 
         /** Starts before the web server, and waits for a restore, which may bring admins. */
         @Bean
-        Job firstAdminJob(FirstAdminTask task, RestoreSeed seed, InitialDataVersion initial, ClusterView cluster) {
+        Job firstAdminJob(FirstAdminTask task, RestoreSeed seed, StartingVersion version) {
             return Job.loop("first-admin", Duration.ofMillis(500), () -> {
-                if (initial.settle(cluster)) {
+                if (version.reach()) {
                     task.attempt();
                 }
                 return false;

@@ -11,7 +11,6 @@ import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.AsyncLog;
 import dev.roster.server.lifecycle.DeployedRevision;
 import dev.roster.server.lifecycle.FirstAdminTask;
-import dev.roster.server.lifecycle.InitialDataVersion;
 import dev.roster.server.lifecycle.ProtectedMode;
 import dev.roster.server.lifecycle.Readiness;
 import dev.roster.server.lifecycle.StartReport;
@@ -23,6 +22,7 @@ import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.raft.engine.AtomixReplicator;
 import dev.roster.server.trust.MasterKeyCheck;
+import dev.roster.server.upgrade.StartingVersion;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.security.SecureRandom;
@@ -124,11 +124,11 @@ class ServerConfiguration {
 
     @Bean
     Readiness readiness(ClusterView cluster, ObjectProvider<FirstAdminTask> task, RestoreSeed seed, DataDirectory data,
-            RosterProperties properties, WriteReadiness room, InitialDataVersion initial, ClientGate gate,
+            RosterProperties properties, WriteReadiness room, StartingVersion version, ClientGate gate,
             MasterKeyCheck masterKeys, AtomixReplicator replicator) {
         FirstAdminTask firstAdmin = task.getIfAvailable();
         return new Readiness(cluster,
-                () -> initial.isSettled() && seed.isSettled() && (firstAdmin == null || firstAdmin.isSettled())
+                () -> version.isReached() && seed.isSettled() && (firstAdmin == null || firstAdmin.isSettled())
                         && masterKeys.admits(),
                 new DeployedRevision(data, properties.cluster().deployedRevision()), room, gate,
                 replicator::blockedFor);

@@ -1,7 +1,6 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.StartRefusedException;
-import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.capacity.DiskReserve;
 import dev.roster.server.capacity.Reserve;
 import dev.roster.server.capacity.ReservingStore;
@@ -13,7 +12,6 @@ import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.cluster.UpgradeFinalizer;
 import dev.roster.server.cluster.bootstrap.ClusterMembers;
 import dev.roster.server.cluster.bootstrap.UrlDiscovery;
 import dev.roster.server.config.ConfigView;
@@ -21,7 +19,6 @@ import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.EngineMembers;
 import dev.roster.server.lifecycle.GracefulLeave;
 import dev.roster.server.lifecycle.HaltOnFatal;
-import dev.roster.server.lifecycle.InitialDataVersion;
 import dev.roster.server.lifecycle.LocalMembership;
 import dev.roster.server.lifecycle.MemberRebuild;
 import dev.roster.server.lifecycle.MemberRejoin;
@@ -48,9 +45,9 @@ import dev.roster.server.tracing.Commits;
 import dev.roster.server.tracing.TracedStore;
 import dev.roster.server.trust.MasterKeys;
 import dev.roster.server.trust.MemberTrust;
+import dev.roster.server.upgrade.UpgradeGate;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -201,26 +198,6 @@ class StoreConfiguration {
     }
 
     @Bean
-    InitialDataVersion initialDataVersion(Replicator replicator, @Qualifier("watchExecutor") Executor watchExecutor,
-            DataDirectory data, InstantSource clock) {
-        return new InitialDataVersion(new ReplicatedStore(replicator, watchExecutor),
-                Files.exists(data.path().resolve(RestoreSeed.FILE)), clock);
-    }
-
-    @Bean
-    Job initialDataVersionJob(InitialDataVersion initial, ClusterView cluster) {
-        return Job.loop("initial-data-version", Duration.ofMillis(500), () -> {
-            initial.settle(cluster);
-            return false;
-        }).onlyIf(() -> !initial.isSettled()).shutdown(Job.Shutdown.ABANDON);
-    }
-
-    @Bean
-    UpgradeFinalizer upgradeFinalizer(Store store) {
-        return new UpgradeFinalizer(store);
-    }
-
-    @Bean
     Reserve reserve(AtomixReplicator replicator) {
         return new Reserve(replicator.stateMachine()::view, replicator::stateSize, replicator::stateLimit,
                 () -> replicator.members().size());
@@ -248,9 +225,10 @@ class StoreConfiguration {
     }
 
     @Bean
-    Store store(InitialDataVersion initial, Reserve reserve, DiskReserve disk, SpaceCensus census, AuditWriter audit,
-            Optional<Commits> traced) {
-        Store store = new AuditedStore(new ReservingStore(initial.guardedStore(), reserve, disk, census), audit);
+    Store store(Replicator replicator, @Qualifier("watchExecutor") Executor watchExecutor, Reserve reserve,
+            DiskReserve disk, SpaceCensus census, AuditWriter audit, Optional<Commits> traced) {
+        Store gated = new UpgradeGate(new ReplicatedStore(replicator, watchExecutor));
+        Store store = new AuditedStore(new ReservingStore(gated, reserve, disk, census), audit);
         return traced.isPresent() ? new TracedStore(store, traced.get()) : store;
     }
 

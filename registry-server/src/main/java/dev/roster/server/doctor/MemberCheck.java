@@ -225,7 +225,7 @@ final class MemberCheck {
         boolean mixed = there.stream().map(MemberCheck::program).distinct().count() > 1;
         if (!mixed && Boolean.FALSE.equals(status.finalized())) {
             return Finding.warning("versions", found, "a finalized upgrade",
-                    "Once you need no rollback, run 'bin/roster cluster finalize' (docs/operating/upgrade.md).");
+                    "The leader finalizes it once all members are healthy; see docs/operating/upgrade.md.");
         }
         return new Finding(mixed ? Level.WARNING : Level.GOOD,
                 "versions", found, "the same on all", "Finish the upgrade (docs/operating/upgrade.md).");
@@ -233,7 +233,7 @@ final class MemberCheck {
 
     private static String program(ClusterStatus.Member member) {
         return member.dataVersion() == null
-                ? "one of the first servers of 0.1.0"
+                ? "an unknown version"
                 : Objects.requireNonNullElse(member.version(), "no release") + " (data " + member.dataVersion() + ")";
     }
 

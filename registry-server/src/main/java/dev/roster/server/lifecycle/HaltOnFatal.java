@@ -16,10 +16,20 @@ public final class HaltOnFatal implements FatalHandler {
     @Override
     public void fatal(String message, Throwable cause) {
         if (cause.getStackTrace().length == 0) {
-            log.error("This member stops: {}", message);
+            halt(message);
         } else {
             log.error("This member stops: {}", message, cause);
+            exit();
         }
+    }
+
+    /** Halts for a reason that has no exception. */
+    public void halt(String message) {
+        log.error("This member stops: {}", message);
+        exit();
+    }
+
+    private static void exit() {
         AsyncLog.flushAndStop();
         Runtime.getRuntime().halt(EXIT_STATUS);
     }

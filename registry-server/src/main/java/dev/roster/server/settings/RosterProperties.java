@@ -154,6 +154,8 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      *     for an admin.
      * @param replica Whether this member is a read replica, which serves clients but never votes. It joins and leaves by
      *     itself; {@code members} lists itself and the voters.
+     * @param finalizeAfter How long all members must be healthy on a new release before the leader saves a backup and
+     *     finalizes the upgrade.
      */
     public record Cluster(
             @DefaultValue("member-1") @Pattern(regexp = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?", message = "must be 1 to 63 lower-case letters, digits and hyphens, beginning and ending with a letter or a digit") String member,
@@ -163,7 +165,8 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
             @DefaultValue("200ms") @NotNull Duration heartbeatInterval,
             @DefaultValue("8s") @NotNull Duration commandTimeout, @Nullable Secret joinToken,
             @Nullable Path joinTokenFile, @Valid @Nullable Tls tls, @Nullable String deployedRevision,
-            boolean joinsByItself, boolean replica) {
+            boolean joinsByItself, boolean replica,
+            @DefaultValue("1m") @DurationMin(seconds = 1) Duration finalizeAfter) {
         public Cluster {
             members = List.copyOf(members);
         }
@@ -305,8 +308,7 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * What the store holds.
      *
      * @param maxSize Maximum memory that keys, values and leases may take, {@code 1MB} to {@code 512GB}. From 97 % on,
-     *     data that keeps growing is rejected with status 503. By default half of what the heap has beyond 256 MB. At most
-     *     1536 MB apply before data version 6.
+     *     data that keeps growing is rejected with status 503. By default half of what the heap has beyond 256 MB.
      */
     public record Store(@Nullable DataSize maxSize) {
         public Store {

@@ -110,8 +110,8 @@ final class StoreProcess {
     }
 
     private static void allowReplicas(AtomixReplicator replicator) {
-        if (DataVersion.SCALE.isAfter(replicator.stateMachine().dataVersion())) {
-            var _ = replicator.agreeOn(DataVersion.SCALE).whenCompleteAsync((_, _) -> allowReplicas(replicator),
+        if (DataVersion.NEWEST.isAfter(replicator.stateMachine().dataVersion())) {
+            var _ = replicator.agreeOn(DataVersion.NEWEST, false).whenCompleteAsync((_, _) -> allowReplicas(replicator),
                     CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
         }
     }

@@ -10,7 +10,6 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.PutKey;
@@ -88,7 +87,6 @@ public final class NamespaceRules {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
         Key key = RolloutPolicy.key(namespace);
         ReadView view = Outcome.await(store.linearizableView());
-        requireSupported(policy);
         RolloutPolicy current = RolloutPolicy.of(view, namespace);
         RolloutPolicy next = policy.numbered(expectedNumber + 1);
         AuditContext.note("rollout policy of " + namespace, current.describe(), next.describe());
@@ -98,14 +96,6 @@ public final class NamespaceRules {
             throw new RulesMismatchException(namespace, RolloutPolicy.of(store.view(), namespace).number());
         }
         return next;
-    }
-
-    /** Rejects a policy that would close the way back to 0.2.0. */
-    public void requireSupported(RolloutPolicy policy) {
-        if (!policy.defaultSteps().isEmpty() && DataVersion.REFERENCES.isAfter(store.dataVersion())) {
-            throw new InvalidArgumentException("defaultSteps", policy.defaultSteps().size() + " steps",
-                    "none until the upgrade of the cluster is finalized, because 0.2.0 cannot read these gray releases");
-        }
     }
 
     private static String describe(ReviewRules rules) {

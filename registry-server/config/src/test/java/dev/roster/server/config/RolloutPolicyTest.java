@@ -4,12 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.fixture.Callers;
-import dev.roster.server.fixture.LocalStore;
-import dev.roster.server.security.Role;
-import dev.roster.server.store.DataVersion;
-import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -45,16 +39,6 @@ class RolloutPolicyTest {
     @Test
     void rejectsStepsThatDoNotRise() {
         assertThatThrownBy(() -> policy(null, 50, 10)).hasMessageContaining("rising percentages");
-    }
-
-    @Test
-    void aDefaultPlanNeedsAFinalizedUpgrade() {
-        try (LocalStore local = new LocalStore()) {
-            Outcome.await(local.store.agreeOn(DataVersion.SCALE));
-            assertThatThrownBy(() -> new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), NamespaceName.DEFAULT,
-                    0, policy(null, 10)))
-                    .hasMessageContaining("finalized");
-        }
     }
 
     private static RolloutPolicy policy(String query, int... steps) {

@@ -34,16 +34,11 @@ public final class BackupFile {
 
     /** Reads and validates a file, using the given name in messages. */
     public static BackupFile check(Path path, String name) throws IOException {
-        return check(path, name, DataVersion.NEWEST);
-    }
-
-    /** Validates against the newest data version that a program knows. */
-    static BackupFile check(Path path, String name, DataVersion known) throws IOException {
-        return check(path, name, known, _ -> {});
+        return check(path, name, _ -> {});
     }
 
     /** Also passes every key to a consumer, which must discard them if this throws. */
-    static BackupFile check(Path path, String name, DataVersion known, Consumer<KeyValue> keys) throws IOException {
+    static BackupFile check(Path path, String name, Consumer<KeyValue> keys) throws IOException {
         switch (identify(path)) {
             case FOREIGN -> throw new UnusableBackupException(name + " is not a Roster backup.",
                     "Give the file that 'bin/roster backup' or GET /api/v1/cluster/backup wrote.");
@@ -56,7 +51,7 @@ public final class BackupFile {
             if (!BackupTrailer.isRightOrAbsent(path, file)) {
                 throw new CorruptStateException("there is data after the final checksum");
             }
-            if (contents.dataVersion().isAfter(known)) {
+            if (contents.dataVersion().isAfter(DataVersion.NEWEST)) {
                 throw newer(name);
             }
             return new BackupFile(path, contents);

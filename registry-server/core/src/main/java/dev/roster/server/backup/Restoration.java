@@ -22,8 +22,8 @@ import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
-import dev.roster.server.store.StoreException.DataVersionUnknownException;
 import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.UpgradeInProgressException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.io.BufferedInputStream;
@@ -173,7 +173,7 @@ public final class Restoration {
     public Optional<Inspection> inspect(InputStream backup, String user) throws IOException {
         return withFile(backup, file -> {
             KeyCounts census = new KeyCounts(user);
-            BackupFile checked = BackupFile.check(file, "The file", DataVersion.NEWEST, census::add);
+            BackupFile checked = BackupFile.check(file, "The file", census::add);
             requireRoom(checked);
             BackupReader.BackupHeader header = checked.contents().header();
             return new Inspection(header.origin(), header.revision().value(), header.time(), census,
@@ -248,22 +248,11 @@ public final class Restoration {
      * @param ontoEmpty whether to fail unless the store is empty
      * @throws dev.roster.server.store.StoreException.InvalidCommandException if {@code ontoEmpty} and it is not, with
      *     the field {@code store}
-     * @throws UnusableBackupException if its data version is unknown to a member or needs a finalized upgrade, or it
-     *     exceeds the memory limit, which would exhaust every member
+     * @throws UnusableBackupException if it exceeds the memory limit, which would exhaust every member
      * @throws StoreException for the reasons of any write
      */
     public Restored restore(BackupFile file, boolean ontoEmpty) throws IOException {
-        DataVersion version = file.contents().dataVersion();
-        if (!ontoEmpty && version.needsFinalizing() && version.isAfter(store.dataVersion())) {
-            throw new UnusableBackupException("The backup has data of version " + version
-                    + ", and the upgrade of this cluster is not finalized.",
-                    "Nothing was changed. Run 'bin/roster cluster finalize' first.");
-        }
-        if (!isKnownByAll(file)) {
-            throw new UnusableBackupException("The backup has data of version " + version
-                    + ", which not all members know.",
-                    "Nothing was changed. 'bin/roster members' shows which member is unreachable or runs an older version: upgrade it first.");
-        }
+        requireFinalized();
         requireRoom(file);
         String prefix = "cluster/restore/part/" + file.id() + "/";
         boolean restored = false;
@@ -305,13 +294,10 @@ public final class Restoration {
         }
     }
 
-    /** Asks the members to agree on the backup's data version, and returns whether they do. */
-    boolean isKnownByAll(BackupFile file) {
-        try {
-            Outcome.await(store.agreeOn(file.contents().dataVersion()));
-            return true;
-        } catch (DataVersionUnknownException e) {
-            return false;
+    /** What a restore keeps of the present state is written in the newest formats. */
+    private void requireFinalized() {
+        if (DataVersion.NEWEST.isAfter(store.dataVersion())) {
+            throw new UpgradeInProgressException();
         }
     }
 

@@ -28,7 +28,6 @@ public final class RestoreSeed {
     private final Restoration restoration;
     private final ClusterView cluster;
     private volatile boolean settled;
-    private boolean waitsForMembers;
 
     /** How an attempt went. */
     public enum Attempt {
@@ -79,7 +78,7 @@ public final class RestoreSeed {
     }
 
     /** Attempts the restore of a validated backup. */
-    Attempt attempt(BackupFile backup) throws IOException {
+    private Attempt attempt(BackupFile backup) throws IOException {
         Restoration.Holding now = restoration.look();
         if (!now.last().equals(Optional.of(backup.id()))) {
             if (!now.isEmpty()) {
@@ -88,9 +87,6 @@ public final class RestoreSeed {
             ClusterState state = cluster.state();
             if (!state.member().equals(state.leader())) {
                 return Attempt.WAITING;
-            }
-            if (!restoration.isKnownByAll(backup)) {
-                return waitForMembers(backup);
             }
             Restored restored = restoration.restore(backup, true);
             log.info(
@@ -101,17 +97,6 @@ public final class RestoreSeed {
         Files.delete(file);
         settled = true;
         return Attempt.SETTLED;
-    }
-
-    private Attempt waitForMembers(BackupFile backup) {
-        if (!waitsForMembers) {
-            log.info(
-                    "The backup has data of version {}: it waits until every member is reachable and supports that version."
-                            + " 'bin/roster members' shows their versions.",
-                    backup.contents().dataVersion());
-            waitsForMembers = true;
-        }
-        return Attempt.WAITING;
     }
 
     private Attempt refuse(String why) {

@@ -196,6 +196,11 @@ public enum ProblemKind {
      */
     NO_LEADER(503, "The cluster has no leader", Level.INFO),
     /**
+     * The change needs a data format that the previous release cannot read, and the upgrade is not finalized. Nothing
+     * was changed. Fix: Retry at a member of the previous release, or finish the upgrade; see docs/operating/upgrade.md.
+     */
+    UPGRADE_IN_PROGRESS(503, "An upgrade is in progress", Level.INFO),
+    /**
      * An edit cannot be pushed, the member is busy fetching, or a Config client asks before the first commit. Nothing
      * was changed. Fix: Retry after {@code Retry-After}.
      */

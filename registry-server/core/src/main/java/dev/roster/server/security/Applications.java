@@ -10,7 +10,6 @@ import dev.roster.server.security.Slice.Position;
 import dev.roster.server.security.Tokens.Issued;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
@@ -88,7 +87,6 @@ public final class Applications {
      */
     public Application put(Caller caller, ApplicationName name, @Nullable List<String> profiles) {
         caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
-        Outcome.await(store.agreeOn(DataVersion.GRANTS));
         return OptimisticChange.byThePresent(store, view -> {
             StoredApplication stored = StoredApplication.find(view, name).orElse(null);
             Application present = stored == null ? null : stored.application();

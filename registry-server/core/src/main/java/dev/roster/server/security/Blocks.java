@@ -3,7 +3,6 @@ package dev.roster.server.security;
 import dev.roster.server.security.AccessException.AccessConflictException;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.OptimisticChange;
@@ -57,10 +56,6 @@ public final class Blocks {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         String checked = reason == null || reason.isBlank() ? null : Tokens.checkLine("reason", reason);
         long revision = change(view -> {
-            if (DataVersion.REFERENCES.isAfter(store.dataVersion())) {
-                throw new AccessConflictException("a block needs data version " + DataVersion.REFERENCES
-                        + ", because older members would ignore it. Finalize the upgrade with 'roster cluster finalize'");
-            }
             Block block = new Block(accounts.require(view, name), caller.name(), clock.instant(), checked);
             requireUnambiguous(view, name, block.account());
             if (BlockIndex.isLocalAdmin(view, block.account())) {

@@ -2,10 +2,8 @@ package dev.roster.server.security;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.AccessScope.Kind;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyRange;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -142,13 +140,6 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         return kind == null || kind == Kind.KV
                 ? Optional.of(name == null ? KeyRange.ALL : KeyNames.parse(name))
                 : Optional.empty();
-    }
-
-    /** Returns the data version that members need to read these grants. */
-    static DataVersion dataVersion(Collection<Grant> grants) {
-        return grants.stream().noneMatch(grant -> grant.kind == Kind.KV)
-                ? DataVersion.GRANTS
-                : DataVersion.KEYS;
     }
 
     /** Returns whether it covers a scope in its namespace. */

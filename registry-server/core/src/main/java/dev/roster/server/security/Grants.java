@@ -153,9 +153,6 @@ public final class Grants {
                     "at most " + MAX_OF_A_HOLDER + "; a prefix such as orders-* stands for many names,"
                             + " and a grant on all kinds counts as four");
         }
-        if (!grants.isEmpty()) {
-            Outcome.await(store.agreeOn(Grant.dataVersion(grants)));
-        }
         Key key = StoredGrants.key(holder, namespace);
         return OptimisticChange.byThePresent(store, view -> {
             if (!grants.isEmpty() && view.find(holder.key()).isEmpty()) {

@@ -8,7 +8,6 @@ import dev.roster.server.security.Grants.Granted;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
@@ -123,7 +122,6 @@ public final class Groups {
         if (members != null && members.size() > MAX_MEMBERS) {
             throw new InvalidArgumentException("members", members.size() + " members", "at most " + MAX_MEMBERS);
         }
-        Outcome.await(store.agreeOn(DataVersion.GRANTS));
         return OptimisticChange.byThePresent(store, view -> {
             Group present = StoredGroup.find(view, name).map(StoredGroup::group).orElse(null);
             long revision = present == null ? 0 : present.revision();

@@ -3,7 +3,6 @@ package dev.roster.server.security;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -41,7 +40,7 @@ public record NamespaceQuota(int instances, int items, int streams, int requests
 
     private static final String PREFIX = "security/quota/";
 
-    /** Version 2 came with {@link DataVersion#KEYS} and is written only if keys are limited. */
+    /** Version 1 has no limits on keys. */
     private static final int VERSION = 2;
 
     /** Rejects values below 1 with {@link InvalidArgumentException}; to deny access, withhold grants instead. */
@@ -99,11 +98,8 @@ public record NamespaceQuota(int instances, int items, int streams, int requests
         if (equals(UNLIMITED)) {
             return new DeleteKeys(key(namespace)).withoutPrevious();
         }
-        ValueWriter writer = new ValueWriter(limitsKeys() ? VERSION : 1).number(instances).number(items).number(streams)
-                .number(requests);
-        if (limitsKeys()) {
-            writer.number(keys).number(keyBytes);
-        }
+        ValueWriter writer = new ValueWriter(VERSION).number(instances).number(items).number(streams).number(requests)
+                .number(keys).number(keyBytes);
         return new PutKey(key(namespace), writer.toValue()).withoutPrevious();
     }
 

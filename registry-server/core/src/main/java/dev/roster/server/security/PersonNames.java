@@ -20,7 +20,6 @@ public final class PersonNames {
     private static final Pattern FORM = Pattern
             .compile("[" + FIRST + "][" + LATER + "]{0," + (MAX_CHARACTERS - 1) + "}(?<! )");
     private static final Pattern INVALID = Pattern.compile("^[^" + FIRST + "]|[^" + LATER + "]");
-    private static final Pattern RELEASED_FORM = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._+'@-]{0,127}");
     private static final Pattern SUFFIX = Pattern.compile("(\\+([0-9a-f]{6}|[0-9a-f]{32})){1,2}$");
 
     private PersonNames() {}
@@ -54,11 +53,6 @@ public final class PersonNames {
 
     static String withoutSuffix(String name) {
         return SUFFIX.matcher(name).replaceFirst("");
-    }
-
-    /** Returns a name that release 0.2.0 can read in a token. With any other, it could list and issue no tokens. */
-    static String forEarlierReleases(String name) {
-        return RELEASED_FORM.matcher(name).matches() ? name : "user+" + Sha256.hex(name, 16);
     }
 
     static String withoutProvider(String callerName) {

@@ -1,7 +1,6 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
@@ -32,9 +31,6 @@ public final class Quotas {
      */
     public long set(Caller caller, NamespaceName namespace, NamespaceQuota quota) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
-        if (quota.limitsKeys()) {
-            Outcome.await(store.agreeOn(DataVersion.KEYS));
-        }
         AuditContext.note("quota of " + namespace, of(namespace).toString(), quota.toString());
         return Outcome.await(store.commit(Txn.of(quota.put(namespace)))).revision().value();
     }

@@ -6,37 +6,19 @@ import dev.roster.server.store.ValueWriter;
 import java.util.TreeSet;
 
 /**
- * Encodes the right to read secrets at the end of user and token records. A record uses the lowest sufficient version,
- * so that older members can read it: 1 for no right, 2 for all namespaces, 3 for some. Version 4 came with
- * {@link dev.roster.server.store.DataVersion#GRANTS} and appends further fields to version 3.
+ * Encodes the right to read secrets at the end of user and token records. Version 1 has no such
+ * right, version 2 one for all namespaces, and version 3 also one for some. Version 4 appends a token's scope.
  */
 final class SecretsRecord {
     static final int VERSION = 4;
-    private static final int WITHOUT_GRANTS = 3;
 
     private static final int WITHOUT_SECRETS = 1;
     private static final int WITHOUT_NAMESPACES = 2;
 
     private SecretsRecord() {}
 
-    /**
-     * Returns the record version needed for a right.
-     *
-     * @param isPlain whether the record needs nothing from version 4
-     */
-    static int version(SecretsRight right, boolean isPlain) {
-        return !isPlain
-                ? VERSION
-                : right.isNone() ? WITHOUT_SECRETS : right.everywhere() ? WITHOUT_NAMESPACES : WITHOUT_GRANTS;
-    }
-
-    static void write(SecretsRight right, int version, ValueWriter writer) {
-        if (version > WITHOUT_SECRETS) {
-            writer.flag(right.everywhere());
-        }
-        if (version > WITHOUT_NAMESPACES) {
-            writer.texts(right.namespaces().stream().map(NamespaceName::value).toList());
-        }
+    static void write(SecretsRight right, ValueWriter writer) {
+        writer.flag(right.everywhere()).texts(right.namespaces().stream().map(NamespaceName::value).toList());
     }
 
     static SecretsRight read(ValueReader reader) {

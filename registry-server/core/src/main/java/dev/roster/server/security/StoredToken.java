@@ -2,7 +2,6 @@ package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.ExternalIdentity.Person;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -53,26 +52,11 @@ record StoredToken(Token token, Key key, Revision created) {
     }
 
     static PutKey put(Key key, Token token) {
-        boolean isPlain = isPlain(token);
-        int version = SecretsRecord.version(token.secrets(), isPlain);
-        ValueWriter writer = new ValueWriter(version).text(token.user())
+        ValueWriter writer = new ValueWriter(SecretsRecord.VERSION).text(token.user())
                 .choice(token.role()).text(token.description()).instant(token.createdAt()).instant(token.expiresAt());
-        SecretsRecord.write(token.secrets(), version, writer);
-        if (!isPlain) {
-            write(token.scope(), writer);
-        }
+        SecretsRecord.write(token.secrets(), writer);
+        write(token.scope(), writer);
         return new PutKey(key, writer.toValue());
-    }
-
-    /** Returns the data version that members need to read the token. */
-    static DataVersion dataVersion(Token token) {
-        return isPlain(token)
-                ? DataVersion.FIRST
-                : Grant.dataVersion(token.scope().grants().values().stream().flatMap(List::stream).toList());
-    }
-
-    private static boolean isPlain(Token token) {
-        return token.scope().equals(TokenScope.USER) && token.role() != Role.NONE;
     }
 
     private static void write(TokenScope scope, ValueWriter writer) {
@@ -86,11 +70,11 @@ record StoredToken(Token token, Key key, Revision created) {
         Person person = scope.person();
         writer.optionalText(person == null ? null : person.provider()).texts(person == null
                 ? List.of()
-                : Stream.concat(Stream.of(PersonNames.forEarlierReleases(person.name())),
+                : Stream.concat(Stream.of(person.name()),
                         person.groups().stream().map(UserName::value)).toList());
     }
 
-    /** Reads the provider, a name that only earlier releases use, and the groups. */
+    /** Reads the provider, and the groups after the name. That is taken from the user, since stored ones may be substitutes. */
     private static @Nullable Person readPerson(ValueReader reader, String user, Instant end) {
         String provider = reader.optionalText("provider");
         List<String> texts = reader.texts("person");

@@ -46,10 +46,9 @@ record StoredUser(User user, PasswordHash password, Revision created, Revision m
     }
 
     static PutKey put(User user, PasswordHash password) {
-        int version = SecretsRecord.version(user.secrets(), user.role() != Role.NONE);
-        ValueWriter writer = new ValueWriter(version).choice(user.role()).instant(user.createdAt());
+        ValueWriter writer = new ValueWriter(SecretsRecord.VERSION).choice(user.role()).instant(user.createdAt());
         password.writeTo(writer);
-        SecretsRecord.write(user.secrets(), version, writer);
+        SecretsRecord.write(user.secrets(), writer);
         return new PutKey(key(user.name()), writer.toValue());
     }
 

@@ -42,7 +42,7 @@ final class TokenTable {
     private TokenTable() {}
 
     /**
-     * Stores a new token in an agreed data version, and deletes some expired ones.
+     * Stores a new token, and deletes some expired ones.
      *
      * @param conditions guards that the owner and the issuing token still exist
      * @param further additional operations for the same transaction
@@ -54,7 +54,6 @@ final class TokenTable {
         List<Operation> operations = sweep(store.view(), token.callerName(), token.createdAt());
         operations.add(StoredToken.put(secret, token));
         operations.addAll(further);
-        Outcome.await(store.agreeOn(StoredToken.dataVersion(token)));
         TxnResult result = Outcome.await(store.commit(new Txn(compares, operations, List.of())));
         if (!result.succeeded()) {
             throw new AccessConflictException(

@@ -10,7 +10,6 @@ import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
@@ -260,7 +259,6 @@ public final class Tokens {
      * @param use what it was used for, null if that is not known
      */
     public Changed narrow(Caller caller, TokenId id, TokenUses.@Nullable Use use) {
-        Outcome.await(store.agreeOn(DataVersion.GRANTS));
         StoredToken stored = TokenTable.findById(Outcome.await(store.linearizableView()), id)
                 .filter(found -> isFor(caller, found.token())).orElseThrow(() -> new TokenNotFoundException(id));
         requireNotBroader(caller, stored.token());

@@ -8,7 +8,6 @@ import dev.roster.server.security.AccessException.UserNotFoundException;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -98,7 +97,6 @@ public final class Users {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         UserName name = original.stored();
         PasswordHash hash = password == null ? hasher.unmatchable() : hash(password, rule);
-        Outcome.await(store.agreeOn(DataVersion.GRANTS));
         AuditContext.note("user " + name, "none", "role none" + (password == null ? "" : ", new password"));
         return create(name, Role.NONE, hash, SecretsRight.NONE, StoredOriginalNames.USERS.put(original)).isPresent();
     }
@@ -141,9 +139,6 @@ public final class Users {
 
     private Change putHashed(Caller caller, UserName name, @Nullable Role role, @Nullable PasswordHash hash,
             @Nullable SecretsRight secrets) {
-        if (role == Role.NONE) {
-            Outcome.await(store.agreeOn(DataVersion.GRANTS));
-        }
         return OptimisticChange.byThePresent(store, view -> {
             Optional<StoredUser> present = StoredUser.find(view, name);
             checkAccess(caller, name, role != null || secrets != null, hash != null, present);

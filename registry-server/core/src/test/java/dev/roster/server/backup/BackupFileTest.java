@@ -11,15 +11,13 @@ import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.store.BackupReader;
 import dev.roster.server.store.Command.GrantLease;
-import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.DataVersion;
-import dev.roster.server.store.ForwardingStore;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
-import dev.roster.server.store.StoreException.DataVersionUnknownException;
+import dev.roster.server.store.StoreException.UpgradeInProgressException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.io.ByteArrayInputStream;
@@ -31,7 +29,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,8 +43,6 @@ class BackupFileTest {
     private Path folder;
     private final LocalStore source = new LocalStore();
     private final LocalStore target = new LocalStore();
-    /** Whether another member runs an older program. */
-    private boolean unknowing;
     private long maxBytes = 1L << 30;
     private String leader = "a";
     private final ClusterView cluster = () -> new ClusterState(null, "a", leader, 1, 0,
@@ -99,37 +94,18 @@ class BackupFileTest {
     }
 
     @Test
-    void aRestoreDoesNotFinalizeAnUpgrade() throws IOException {
-        Outcome.await(source.store.agreeOn(DataVersion.SCALE));
+    void restoresNothingDuringAnUpgrade() throws IOException {
         BackupFile file = BackupFile.check(backup());
 
-        assertThatThrownBy(() -> restoration().restore(file, false)).hasMessageContaining("is not finalized");
-        assertThat(target.store.dataVersion()).isEqualTo(DataVersion.FIRST);
-
-        Outcome.await(target.store.agreeOn(DataVersion.SCALE));
-        restoration().restore(file, false);
-        assertThat(valueOf(target, "k")).isEqualTo("1");
-    }
-
-    @Test
-    void aRestoreDoesNotFinalizeALaterUpgradeEither() throws IOException {
-        Outcome.await(target.store.agreeOn(DataVersion.SCALE));
-        Outcome.await(source.store.agreeOn(DataVersion.REFERENCES));
-        BackupFile file = BackupFile.check(backup());
-
-        assertThatThrownBy(() -> restoration().restore(file, false)).hasMessageContaining("is not finalized");
-        assertThat(target.store.dataVersion()).isEqualTo(DataVersion.SCALE);
+        try (LocalStore upgrading = new LocalStore(DataVersion.PREVIOUS)) {
+            assertThatThrownBy(() -> new Restoration(upgrading.store, folder, () -> maxBytes, InstantSource.system())
+                    .restore(file, false)).isInstanceOf(UpgradeInProgressException.class);
+            assertThat(upgrading.revision()).isZero();
+        }
     }
 
     private Restoration restoration() {
-        return new Restoration(new ForwardingStore(target.store) {
-            @Override
-            public CompletableFuture<Void> agreeOn(DataVersion version) {
-                return unknowing
-                        ? CompletableFuture.failedFuture(new DataVersionUnknownException(version, List.of("m2")))
-                        : super.agreeOn(version);
-            }
-        }, folder, () -> maxBytes, InstantSource.system());
+        return new Restoration(target.store, folder, () -> maxBytes, InstantSource.system());
     }
 
     private RestoreSeed seed() {
@@ -265,25 +241,12 @@ class BackupFileTest {
     }
 
     @Test
-    void restoresDataOfALaterVersionOnceAllMembersKnowIt() throws IOException {
-        DataVersion later = new DataVersion(DataVersion.NEWEST.number() + 1);
-        Outcome.await(source.replicator.propose(new RaiseDataVersion(later)));
+    void refusesDataOfALaterVersion() throws IOException {
+        Outcome.await(source.store.agreeOn(new DataVersion(DataVersion.NEWEST.number() + 1)));
         Path path = backup();
-        assertThatThrownBy(() -> BackupFile.check(path)).as("a program that does not know it")
-                .isInstanceOf(UnusableBackupException.class).hasMessageContaining("written by a newer version");
-        BackupFile file = BackupFile.check(path, "it", later);
-        Files.copy(path, folder.resolve(RestoreSeed.FILE));
 
-        unknowing = true;
-        assertThatThrownBy(() -> restoration().restore(file, false)).isInstanceOf(UnusableBackupException.class)
-                .hasMessageContaining("data of version " + later + ", which not all members know");
-        assertThat(seed().attempt(file)).isEqualTo(RestoreSeed.Attempt.WAITING);
-        assertThat(target.store.view().count(KeyRange.ALL)).isZero();
-
-        unknowing = false;
-        assertThat(seed().attempt(file)).isEqualTo(RestoreSeed.Attempt.SETTLED);
-        assertThat(valueOf(target, "k")).isEqualTo("1");
-        assertThat(target.store.dataVersion()).isEqualTo(later);
+        assertThatThrownBy(() -> BackupFile.check(path)).isInstanceOf(UnusableBackupException.class)
+                .hasMessageContaining("written by a newer version");
     }
 
     @Test

@@ -231,7 +231,7 @@ class ReserveTest {
 
     @Test
     void aCallerGetsHalfOfTheRoomForLargeStepsOnAllMembersTogether() {
-        AuditWriter audit = new AuditWriter("m", local.clock, new SecureRandom(), local.store::dataVersion);
+        AuditWriter audit = new AuditWriter("m", local.clock, new SecureRandom());
         Random leases = new Random(2);
         List<LargeTxn> members = IntStream.range(0, 3).mapToObj(_ -> {
             Reserve own = new Reserve(local.store::view, () -> (248L << 20) + size(), () -> 256L << 20, () -> 3);

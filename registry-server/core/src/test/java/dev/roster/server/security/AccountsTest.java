@@ -135,7 +135,6 @@ class AccountsTest extends PeopleFixture {
         for (String name : List.of("Test User", "_svc", "+4912345", "auth0|12", "a_b.org#EXT#@c.org",
                 "Smith, Eve (IT)")) {
             assertThat(PersonNames.of(name)).isEqualTo(name);
-            assertThat(PersonNames.forEarlierReleases(name)).matches("user\\+[0-9a-f]{32}");
         }
         assertThat(Stream.of("a_b", "a:b", "a/b", "a\nb", "(git)", "@a", "a ", "a".repeat(200), "a".repeat(201))
                 .map(PersonNames::of))

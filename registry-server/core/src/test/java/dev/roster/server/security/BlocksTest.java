@@ -184,11 +184,6 @@ class BlocksTest extends PeopleFixture {
                 .hasMessageContaining("would block you");
     }
 
-    @Test
-    void refusesABlockThatOlderMembersWouldIgnore() {
-        assertThatThrownBy(() -> blocks.block(ADMIN, "eve@sso", null)).hasMessageContaining("roster cluster finalize");
-    }
-
     private record OneKey(Tickets.SigningKey own) implements Tickets.Keyring {
 
         @Override

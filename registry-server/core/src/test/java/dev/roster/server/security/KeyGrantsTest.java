@@ -9,7 +9,6 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessScope.Kind;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import java.util.ArrayList;
@@ -102,19 +101,9 @@ class KeyGrantsTest {
     }
 
     @Test
-    void theFirstGrantOnKeysRaisesTheDataVersion() {
-        eveWith("editor", "editor keys/a");
-        assertThat(fixture.store.dataVersion()).isEqualTo(DataVersion.GRANTS);
-
-        eveWith("reader kv");
-        assertThat(fixture.store.dataVersion()).isEqualTo(DataVersion.KEYS);
-    }
-
-    @Test
-    void theFirstTokenForKeysRaisesTheDataVersion() {
+    void aTokenCanBeLimitedToKeys() {
         Caller token = limited(eveWith("editor"), "reader kv//app/*");
 
-        assertThat(fixture.store.dataVersion()).isEqualTo(DataVersion.KEYS);
         assertThat(token.allowedKeys(Role.READER, SHOP, KeyRange.ALL)).containsExactly(KeyRange.prefix("/app/"));
     }
 

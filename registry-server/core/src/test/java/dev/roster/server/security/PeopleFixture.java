@@ -4,8 +4,6 @@ import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.ExternalIdentity.Origin;
 import dev.roster.server.security.ExternalIdentity.Person;
-import dev.roster.server.store.DataVersion;
-import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +68,6 @@ abstract class PeopleFixture implements Provider, Directory {
     }
 
     void block(String name) {
-        Outcome.await(store.agreeOn(DataVersion.REFERENCES));
         blocks.block(SecurityFixture.ADMIN, name, "left");
     }
 

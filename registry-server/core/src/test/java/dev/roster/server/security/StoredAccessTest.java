@@ -93,7 +93,7 @@ class StoredAccessTest {
 
     @BeforeEach
     void restore() throws IOException {
-        Outcome.await(fixture.store.agreeOn(DataVersion.GRANTS));
+        Outcome.await(fixture.store.agreeOn(DataVersion.NEWEST));
         try (InputStream sample = Objects.requireNonNull(getClass().getResourceAsStream(SAMPLE), SAMPLE)) {
             Value whole = Value.of(sample.readAllBytes());
             Outcome.await(fixture.store.commit(Txn.of(new PutKey(Key.of("restore/part/1"), whole))));
@@ -104,8 +104,6 @@ class StoredAccessTest {
 
     @Test
     void letsEverybodyDoWhatTheyMight() {
-        assertThat(fixture.store.dataVersion()).isEqualTo(DataVersion.GRANTS);
-
         Caller eve = fixture.logIn("eve", PASSWORD);
         assertThat(eve.may(Role.EDITOR, AccessScope.of(Kind.ITEMS, SHOP, "orders-eu"))).isTrue();
         assertThat(eve.may(Role.EDITOR, AccessScope.of(Kind.ITEMS, SHOP, "orders"))).isFalse();

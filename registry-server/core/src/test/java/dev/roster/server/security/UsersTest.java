@@ -54,18 +54,6 @@ class UsersTest {
     }
 
     @Test
-    void writesRightsAsMembersDidThatKnewNoNamespaces() {
-        assertThat(stored(SecretsRight.NONE)).isEqualTo(1);
-        assertThat(stored(SecretsRight.EVERYWHERE)).isEqualTo(2);
-        assertThat(stored(SecretsRight.of(Set.of(SHOP)))).isEqualTo(3);
-    }
-
-    private int stored(SecretsRight right) {
-        users.put(ADMIN, name("eve"), Role.READER, PASSWORD, right);
-        return fixture.store.view().find(StoredUser.key(name("eve"))).orElseThrow().value().toBytes()[0];
-    }
-
-    @Test
     void keepsNoPasswordThatCanBeRead() {
         fixture.user("eve", Role.READER);
 

@@ -5,7 +5,6 @@ import dev.roster.api.federation.DataCenterLink.State;
 import dev.roster.server.federation.FederationRecords.LinkState;
 import dev.roster.server.federation.LastContacts.Contact;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -14,7 +13,6 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException.DataVersionUnknownException;
 import dev.roster.server.store.Txn;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +47,6 @@ public final class LinkWatch {
     private final InstantSource clock;
     private final Map<Partner, Long> writtenAt = new HashMap<>();
     private volatile @Nullable Long begin;
-    private List<String> awaited = List.of();
 
     public LinkWatch(Store store, Topology topology, LastContacts contacts, InstantSource clock) {
         this.store = store;
@@ -77,28 +74,8 @@ public final class LinkWatch {
     /** Listens, and then stores what has changed. For the leader. */
     public void round() {
         listen();
-        if (!topology.partners().isEmpty() && agree()) {
-            topology.partners().forEach(this::note);
-        }
-        if (!DataVersion.FEDERATION.isAfter(store.dataVersion())) {
-            dropWhatIsNotConfigured();
-        }
-    }
-
-    private boolean agree() {
-        try {
-            Outcome.await(store.agreeOn(DataVersion.FEDERATION));
-            return true;
-        } catch (DataVersionUnknownException e) {
-            topology.follows().forEach(
-                    source -> contacts.failed(Partner.followed(source.name()), String.valueOf(e.getMessage())));
-            if (!e.members().equals(awaited)) {
-                awaited = e.members();
-                log.warn("Links to other data centers have to wait: {}. Start or upgrade these members",
-                        e.getMessage());
-            }
-            return false;
-        }
+        topology.partners().forEach(this::note);
+        dropWhatIsNotConfigured();
     }
 
     private void note(Partner partner) {

@@ -17,7 +17,6 @@ import dev.roster.server.security.Grant;
 import dev.roster.server.security.Rights;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
-import dev.roster.server.store.DataVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -326,14 +325,10 @@ class LinkTest {
     }
 
     @Test
-    void answersOnlyTheFollowersThatItKnowsAndRaisesNoDataVersionForThat() {
+    void answersOnlyTheFollowersThatItKnows() {
         assertThatThrownBy(() -> west.answer(new FollowRequest("south", List.of("shop"), null, null, null)))
                 .hasMessageContaining("roster.federation.followers.<name>=the-reader");
         assertThatThrownBy(() -> west.answer(new FollowRequest("east", List.of("shop"), null,
                 new FollowPosition(west.cluster, 0, "odd"), null))).hasMessageContaining("position.after");
-        west.restart();
-
-        assertThat(west.store.dataVersion()).isEqualTo(DataVersion.FIRST);
-        assertThat(east.store.dataVersion()).isEqualTo(DataVersion.FEDERATION);
     }
 }

@@ -115,7 +115,8 @@ public final class ProblemWriter {
     /** For retryable failures, reports whether the change may have been applied. */
     private static @Nullable String outcome(ProblemKind kind) {
         return switch (kind) {
-            case OVERLOADED, DISK_FULL, STATE_FULL, NO_LEADER, PROVIDER_AWAY, GIT_UNAVAILABLE, REVISION_AHEAD,
+            case OVERLOADED, DISK_FULL, STATE_FULL, NO_LEADER, UPGRADE_IN_PROGRESS, PROVIDER_AWAY, GIT_UNAVAILABLE,
+                    REVISION_AHEAD,
                     TOO_MANY_REQUESTS ->
                 "not-done";
             case OUTCOME_UNKNOWN, INTERNAL_ERROR -> "unknown";

@@ -16,6 +16,7 @@ import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
+import dev.roster.server.store.StoreException.UpgradeInProgressException;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
@@ -43,9 +44,9 @@ final class StoreProblems implements ProblemMapping<StoreException> {
                     .of(ProblemKind.REVISION_AHEAD, "This member has reached revision " + e.current().value())
                     .withCurrentRevision(e.current().value()).withRetryAfter(SOON);
             case DataVersionUnknownException e -> ProblemReport.of(ProblemKind.CONFLICT,
-                    "Members that run an older version, or are unreachable, could not read it: "
+                    "These members run an older release: "
                             + String.join(", ", e.members())
-                            + ". Nothing was changed; upgrade or start them first");
+                            + ". Nothing was changed; upgrade them first");
             case KeyNotFoundException e -> ProblemReport.of(ProblemKind.CONFLICT, "The key does not exist");
             case LeaseNotFoundException e -> ProblemReport.of(ProblemKind.CONFLICT, "The lease has ended");
             case LeaseExistsException e -> ProblemReport.of(ProblemKind.CONFLICT, "The lease exists already");
@@ -59,6 +60,10 @@ final class StoreProblems implements ProblemMapping<StoreException> {
             case StateFullException e -> ProblemReport
                     .of(ProblemKind.STATE_FULL, "The store is full, and " + e.reason()
                             + ". Nothing was changed. Delete data, or ask an admin to purge history or add memory; see docs/operating/recovery.md")
+                    .withRetryAfter(e.retryAfter());
+            case UpgradeInProgressException e -> ProblemReport.of(ProblemKind.UPGRADE_IN_PROGRESS,
+                    "This change needs the data format of the new release. Nothing was changed. Use a member of the"
+                            + " previous release, or finish the upgrade; see docs/operating/upgrade.md")
                     .withRetryAfter(e.retryAfter());
             case StoreUnavailableException e -> ProblemReport
                     .of(ProblemKind.NO_LEADER, "The members are electing a leader; nothing was changed")

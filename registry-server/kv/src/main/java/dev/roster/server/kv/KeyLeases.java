@@ -7,7 +7,6 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
 import dev.roster.server.store.CommandResult.LeaseGranted;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -68,10 +67,8 @@ public final class KeyLeases {
             throw new InvalidArgumentException("ttl", ttl, "1 to " + GrantLease.LONGEST_TTL.toSeconds() + " seconds");
         }
         Function<LeaseId, CompletableFuture<T>> step = Steps.carried(attach);
-        CompletableFuture<LeaseId> granted = store
-                .agreeOn(ttl.compareTo(GrantLease.MAX_TTL) > 0 ? DataVersion.KEYS : DataVersion.FIRST)
-                .thenCompose(_ -> AuditContext
-                        .outside(() -> id.isNone() ? store.grant(ttl, random) : store.grant(new GrantLease(id, ttl))))
+        CompletableFuture<LeaseId> granted = AuditContext
+                .outside(() -> id.isNone() ? store.grant(ttl, random) : store.grant(new GrantLease(id, ttl)))
                 .thenApply(LeaseGranted::id);
         return granted.thenCompose(lease -> granted.thenCompose(step).whenComplete((_, failure) -> {
             if (failure != null && leavesUnused(Steps.causeOf(failure))) {

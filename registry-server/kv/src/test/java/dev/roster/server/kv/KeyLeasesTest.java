@@ -12,7 +12,6 @@ import dev.roster.server.store.BackupWriter;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.Command.RevokeLeases;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Lease;
@@ -136,17 +135,14 @@ class KeyLeasesTest extends KeysFixture {
     }
 
     @Test
-    void onlyALeaseOfMoreThanADayNeedsTheNewDataVersion() {
+    void acceptsTimesToLiveWithinItsLimitsOnly() {
         await(leases.grant(ADMIN, TREE, LeaseId.NONE, GrantLease.MAX_TTL));
         for (Duration ttl : List.of(Duration.ofMillis(999), GrantLease.LONGEST_TTL.plusSeconds(1))) {
             assertThatThrownBy(() -> await(leases.grant(ADMIN, TREE, LeaseId.NONE, ttl)))
                     .isInstanceOf(InvalidArgumentException.class).hasMessageContaining("1 to 9000000000 seconds");
         }
-        assertThat(store.dataVersion()).isEqualTo(DataVersion.FIRST);
 
         await(leases.grant(ADMIN, TREE, LeaseId.NONE, GrantLease.LONGEST_TTL));
-
-        assertThat(store.dataVersion()).isEqualTo(DataVersion.KEYS);
     }
 
     @Test

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.kv.KeyException.QuotaExceededException;
 import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.security.Quotas;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.Txn;
@@ -46,6 +45,5 @@ class KeyQuotaTest extends KeysFixture {
 
         assertThatThrownBy(() -> commit(UpdateKey.keepingLease(Key.of("a"), Value.of("123456789"))))
                 .isInstanceOf(QuotaExceededException.class).hasMessageContaining("keyBytes of 5");
-        assertThat(store.dataVersion()).isEqualTo(DataVersion.KEYS);
     }
 }

@@ -27,7 +27,6 @@ record RolloutPolicyMapper(NamespaceRules rules) implements SectionMapper {
                 value.get("defaultSteps", YamlValue::items, List.<YamlValue>of()).stream()
                         .map(RolloutPolicyMapper::step).toList(),
                 value.get("query", YamlValue::text, ""), 0);
-        rules.requireSupported(wanted);
         return new Desired(form(wanted), () -> set(caller, id.namespace(), wanted));
     }
 

@@ -29,33 +29,15 @@ final class CheckFields {
 
     private CheckFields() {}
 
-    /** Returns whether version 2 of the instance record can encode this check method. */
-    static boolean isSaidByVersion2(CheckMethod method) {
-        return switch (method) {
-            case CheckMethod.Report _,CheckMethod.Tcp _ -> true;
-            case CheckMethod.Http http -> http.tls() == null;
-            case CheckMethod.Grpc _ -> false;
-        };
-    }
-
-    /** Returns whether a check has a custom HTTP method or headers, which need record version 4. */
-    static boolean hasRequest(CheckMethod method) {
-        return method instanceof CheckMethod.Http http && !http.request().equals(CheckRequest.PLAIN);
-    }
-
     static void write(ValueWriter writer, CheckState state) {
         Check check = state.check();
         writer.text(check.id().value());
         switch (check.method()) {
             case CheckMethod.Report report -> writer.octet(REPORT).duration(report.ttl());
             case CheckMethod.Tcp tcp -> write(port(writer.octet(TCP), tcp.port()), tcp.schedule());
-            case CheckMethod.Http http when hasRequest(http) -> {
+            case CheckMethod.Http http -> {
                 tls(port(writer.octet(HTTP_REQUEST).text(http.path()), http.port()), http.tls());
                 request(write(writer, http.schedule()), http.request());
-            }
-            case CheckMethod.Http http -> {
-                ValueWriter start = http.tls() == null ? writer.octet(HTTP) : tls(writer.octet(HTTPS), http.tls());
-                write(port(start.text(http.path()), http.port()), http.schedule());
             }
             case CheckMethod.Grpc grpc ->
                 write(port(tls(writer.octet(GRPC), grpc.tls()).text(grpc.service()), grpc.port()), grpc.schedule());

@@ -7,9 +7,9 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.UpdateKey;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -104,7 +104,6 @@ final class InstanceChanges {
         return after == null ? change : new Change(change.before(), after.at(revision));
     }
 
-    /** Before data version 6, the lease of a removed instance is left to expire. */
     private Txn transaction(List<Change> planned, Compare... guards) {
         List<Compare> compares = new ArrayList<>(List.of(guards));
         List<Operation> operations = new ArrayList<>();
@@ -119,7 +118,7 @@ final class InstanceChanges {
         ReadView view = store.view();
         List<KeyValue> removed = planned.stream().filter(change -> change.after() == null)
                 .flatMap(change -> view.find(RegistryKeys.of(change.before())).stream()).toList();
-        return InstanceLeases.releasing(store, new Txn(compares, operations, List.of()), removed);
+        return InstanceLeases.releasing(new Txn(compares, operations, List.of()), removed);
     }
 
     private static List<RegisteredInstance> part(List<RegisteredInstance> instances, int from) {

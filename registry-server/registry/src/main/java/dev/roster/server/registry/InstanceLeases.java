@@ -1,14 +1,10 @@
 package dev.roster.server.registry;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Command.GrantLease;
-import dev.roster.server.store.Command.RevokeLeases;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -23,8 +19,6 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.LeaseExistsException;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
-import dev.roster.server.store.StoreException.StateFullException;
-import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Txn;
@@ -35,22 +29,16 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Chooses the lease for a registration, commits both, and ends leftover leases. From {@link DataVersion#SCALE} on that
- * is one command; {@link ServiceCatalog} explains why the separate commands before it are safe. Thread-safe.
+ * Chooses the lease for a registration, and commits both as one command, which also ends leftover leases. Thread-safe.
  */
 final class InstanceLeases {
 
     /** If a registration takes a tenth of its TTL, the reused lease is renewed again. */
     private static final int SLOW_PART = 10;
-
-    private static final Logger log = LoggerFactory.getLogger(InstanceLeases.class);
 
     private final Store store;
     private final InstantSource clock;
@@ -86,7 +74,7 @@ final class InstanceLeases {
         if (ttl == null) {
             return new Choice(LeaseId.NONE, null, null, null, null);
         }
-        if (shared != null && isOneCommand(store) && (store.instanceCount(shared.id) < SharedLease.MAX_INSTANCES
+        if (shared != null && (store.instanceCount(shared.id) < SharedLease.MAX_INSTANCES
                 || (instance != null && instance.lease().equals(shared.id)))) {
             return join(shared, ttl);
         }
@@ -130,29 +118,14 @@ final class InstanceLeases {
      */
     Optional<TxnResult> commit(Txn txn, Choice lease, List<KeyValue> replaced) {
         List<KeyValue> left = replaced.stream().filter(old -> !old.lease().equals(lease.id())).toList();
-        boolean oneCommand = isOneCommand(store);
-        GrantLease separate = oneCommand ? null : lease.grant();
-        CompletableFuture<?> granted = separate == null ? completedFuture(lease) : store.grantWithNext(separate);
         TxnResult result;
         try {
-            result = Outcome.await(store.commit(oneCommand ? releasing(store, granting(txn, lease), left) : txn));
+            result = Outcome.await(store.commit(releasing(granting(txn, lease), left)));
         } catch (LeaseNotFoundException e) {
-            // If the grant was rejected, throw its cause.
-            Outcome.await(granted);
             return Optional.empty();
-        } catch (StateFullException | StoreFullException e) {
-            if (separate != null) {
-                abandon(store, separate.id());
-            }
-            throw e;
         } catch (LeaseExistsException e) {
             SharedLease shared = lease.shared();
             throw shared == null ? e : shared.collision();
-        }
-        if (result.succeeded() && !oneCommand) {
-            left.forEach(old -> abandon(store, old.lease()));
-        } else if (separate != null) {
-            abandon(store, separate.id());
         }
         return result.succeeded() && hasEnded(lease) ? Optional.empty() : Optional.of(result);
     }
@@ -181,12 +154,7 @@ final class InstanceLeases {
 
     /** Commits a transaction that deletes a record, and ends its lease unless other instances have it. */
     static TxnResult commitRemoval(Store store, Txn txn, KeyValue removed) {
-        Txn whole = releasing(store, txn, List.of(removed));
-        TxnResult result = Outcome.await(store.commit(whole));
-        if (result.succeeded() && whole.leases().isEmpty()) {
-            abandon(store, removed.lease());
-        }
-        return result;
+        return Outcome.await(store.commit(releasing(txn, List.of(removed))));
     }
 
     private static Txn granting(Txn txn, Choice lease) {
@@ -205,11 +173,11 @@ final class InstanceLeases {
     }
 
     /**
-     * Extends a transaction in which records leave their leases, if the data version allows it. It then ends the leases
+     * Extends a transaction in which records leave their leases. It then ends the leases
      * that have no instance left, and deletes the reports that a shared lease would keep.
      */
-    static Txn releasing(Store store, Txn txn, List<KeyValue> left) {
-        if (left.isEmpty() || !isOneCommand(store)) {
+    static Txn releasing(Txn txn, List<KeyValue> left) {
+        if (left.isEmpty()) {
             return txn;
         }
         List<Operation> then = new ArrayList<>(txn.then());
@@ -221,10 +189,6 @@ final class InstanceLeases {
                 new TxnLeases(txn.leases().grant(), txn.leases().renewed(), released));
     }
 
-    private static boolean isOneCommand(Store store) {
-        return !DataVersion.SCALE.isAfter(store.dataVersion());
-    }
-
     /**
      * Returns whether a reused lease expired during a slow write. No lease expires without a leader, and a new leader
      * renews all.
@@ -232,18 +196,6 @@ final class InstanceLeases {
     private boolean hasEnded(Choice lease) {
         Instant renewAgainAt = lease.renewAgainAt();
         return renewAgainAt != null && !clock.instant().isBefore(renewAgainAt) && renew(lease.id()) == Renewal.ENDED;
-    }
-
-    /** Revokes a lease without keys. It would expire anyway; this only frees it sooner. */
-    private static void abandon(Store store, LeaseId lease) {
-        if (lease.isNone()) {
-            return;
-        }
-        CompletableFuture<?> _ = store.revokeWithNext(new RevokeLeases(List.of(lease))).whenComplete((_, failure) -> {
-            if (failure != null) {
-                log.debug("Lease {} is left to expire", lease, failure);
-            }
-        });
     }
 
     private Renewal renew(LeaseId lease) {

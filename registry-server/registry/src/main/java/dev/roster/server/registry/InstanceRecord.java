@@ -3,11 +3,9 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
-import dev.roster.server.registry.instance.Check;
 import dev.roster.server.registry.instance.Endpoint;
 import dev.roster.server.registry.instance.InstanceStatus;
 import dev.roster.server.registry.instance.Traits;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
@@ -31,18 +29,13 @@ import org.jspecify.annotations.Nullable;
  *   <li>all fields except healthySince (read as statusSince), stability, and TLS or gRPC checks; a persistent instance
  *       has no TTL;
  *   <li>as 2, followed by healthySince, the damped flag and the times of health changes;
- *   <li>as 3, with the origin after the checks, which may have a method and headers. Needs {@link DataVersion#ORIGINS}.
- * </ol> The oldest version that can hold the instance is written, to allow rolling upgrades.
+ *   <li>as 3, with the origin after the checks, which may have a method and headers.
+ * </ol>
  */
 public final class InstanceRecord {
     private static final int VERSION = 4;
 
     private InstanceRecord() {}
-
-    /** Returns the data version that the members must agree on before this registration is written. */
-    static DataVersion dataVersion(Registration registration) {
-        return needsVersion4(registration) ? DataVersion.ORIGINS : DataVersion.FIRST;
-    }
 
     /** Writes all but the key and the revision, which the store knows. */
     static Value write(RegisteredInstance instance) {
@@ -52,8 +45,7 @@ public final class InstanceRecord {
         Registration registration = instance.registration();
         Endpoint endpoint = registration.endpoint();
         Traits traits = registration.traits();
-        int version = version(instance);
-        ValueWriter writer = new ValueWriter(version)
+        ValueWriter writer = new ValueWriter(VERSION)
                 .text(endpoint.host())
                 .number(endpoint.port())
                 .flag(endpoint.secure())
@@ -69,34 +61,13 @@ public final class InstanceRecord {
                 .textMap(traits.metadata())
                 .count(instance.checks().size());
         instance.checks().forEach(state -> CheckFields.write(writer, state));
-        if (version >= 4) {
-            writeOrigin(writer, registration.origin());
-        }
+        writeOrigin(writer, registration.origin());
         write(writer, instance.interventions());
         writer.instant(instance.registeredAt()).instant(instance.statusSince());
-        if (version >= 3) {
-            Stability stability = instance.stability();
-            writer.instant(instance.healthySince()).flag(stability.damped()).count(stability.changes().size());
-            stability.changes().forEach(writer::instant);
-        }
+        Stability stability = instance.stability();
+        writer.instant(instance.healthySince()).flag(stability.damped()).count(stability.changes().size());
+        stability.changes().forEach(writer::instant);
         return writer.toValue();
-    }
-
-    private static int version(RegisteredInstance instance) {
-        if (needsVersion4(instance.registration())) {
-            return 4;
-        }
-        return isSaidByVersion2(instance) ? 2 : 3;
-    }
-
-    private static boolean needsVersion4(Registration registration) {
-        return registration.origin() != null
-                || registration.checks().stream().map(Check::method).anyMatch(CheckFields::hasRequest);
-    }
-
-    private static boolean isSaidByVersion2(RegisteredInstance instance) {
-        return instance.healthySince().equals(instance.statusSince()) && instance.stability().equals(Stability.STEADY)
-                && instance.registration().checks().stream().map(Check::method).allMatch(CheckFields::isSaidByVersion2);
     }
 
     public static RegisteredInstance read(KeyValue stored) {

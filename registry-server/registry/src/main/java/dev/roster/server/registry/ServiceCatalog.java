@@ -46,16 +46,9 @@ import org.slf4j.LoggerFactory;
  * Registers, renews, deregisters and finds instances. Thread-safe; writes and {@link #renew} block on the store. Reads
  * use the local replica. <h2>Why no instance is left behind</h2> An instance is one key, attached to its own lease. A
  * registration is a compare-and-set on that key. An existing instance with the same TTL keeps its lease, which is
- * renewed first. Otherwise the transaction grants a new lease and releases the old one. Before data version 6 those are
- * separate commands, and a failure in between leaks nothing:
- *
- * <ul>
- *   <li>after the grant: a lease without a key is never renewed and expires;
- *   <li>after the transaction: so does the old lease. The key stays, because a lease deletes only the keys attached to
- *       it when it ends;
- *   <li>a transaction with an unknown outcome that is applied late fails its compare if another registration was
- *       acknowledged meanwhile, so the later acknowledged registration wins.
- * </ul> Of two concurrent registrations, the second fails its compare, re-reads and replaces the first. A lease is
+ * renewed first. Otherwise the transaction grants a new lease and releases the old one. A transaction with an unknown
+ * outcome that is applied late fails its compare if another registration was acknowledged meanwhile, so the later one
+ * wins. Of two concurrent registrations, the second fails its compare, re-reads and replaces the first. A lease is
  * revoked only when it has no key and can never get one.
  *
  * <p>A heartbeat finds the lease through the key, so it renews the current registration.
@@ -123,7 +116,7 @@ public final class ServiceCatalog {
     /**
      * Registers an instance, replacing any with the same id.
      *
-     * @param shared the lease to join, unless the instance is persistent, the lease is full or the data version too old
+     * @param shared the lease to join, unless the instance is persistent or the lease is full
      * @throws ServiceFullException if the service has {@link #MAX_INSTANCES} others
      * @throws NamespaceFullException if the namespace has as many as its quota or {@link RegistryRules#maxInstances}
      *     allow
@@ -227,10 +220,9 @@ public final class ServiceCatalog {
         return new DeferredUpdates(store, clock);
     }
 
-    /** Rejects a registration unless the rules allow it and all members can read it. */
+    /** Rejects a registration unless the rules allow it. */
     private Registration admit(Registration registration) {
         rules.check(registration);
-        Outcome.await(store.agreeOn(InstanceRecord.dataVersion(registration)));
         return registration;
     }
 

@@ -17,7 +17,7 @@ import java.util.Map;
  * <ol>
  *   <li>all fields except slowStart (read as zero) and the flap rules (read as the default);
  *   <li>as 1, followed by those two.
- * </ol> The oldest version that can hold the definition is written, to allow rolling upgrades.
+ * </ol>
  */
 final class ServiceRecord {
     private static final int VERSION = 2;
@@ -26,22 +26,19 @@ final class ServiceRecord {
 
     static Value write(ServiceDefinition definition, String definedBy, Instant definedAt) {
         FlapRules flapping = definition.flapping();
-        boolean asVersion1 = definition.slowStart().isZero() && flapping.equals(FlapRules.DEFAULT);
-        ValueWriter writer = new ValueWriter(asVersion1 ? 1 : VERSION)
+        return new ValueWriter(VERSION)
                 .fixed(Double.doubleToLongBits(definition.protectionThreshold()))
                 .optionalText(definition.owner())
                 .flag(definition.persistent())
                 .textMap(definition.metadata())
                 .textMap(definition.selectors())
                 .text(definedBy)
-                .instant(definedAt);
-        if (!asVersion1) {
-            writer.duration(definition.slowStart())
-                    .number(flapping.changes())
-                    .duration(flapping.window())
-                    .duration(flapping.quiet());
-        }
-        return writer.toValue();
+                .instant(definedAt)
+                .duration(definition.slowStart())
+                .number(flapping.changes())
+                .duration(flapping.window())
+                .duration(flapping.quiet())
+                .toValue();
     }
 
     static DefinedService read(KeyValue stored) {

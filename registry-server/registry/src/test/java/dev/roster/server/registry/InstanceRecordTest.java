@@ -20,7 +20,6 @@ import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.store.CorruptStateException;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
@@ -71,7 +70,7 @@ class InstanceRecordTest {
     }
 
     @Test
-    void keepsTheBytesOfVersion2AsLongAsThatSaysItAll() {
+    void readsVersion2() {
         String golden = "020831302e302e302e37a07e01020467727063feff070a6d616e6167656d656e74848e01010280cab5ee"
                 + "01085354415254494e4701067a6f6e652d610104626c75650103312e3202016101623fe0000000000000"
                 + "0201610131016201320305616c697665001e000750415353494e4701d80400075741524e494e47096861"
@@ -82,12 +81,11 @@ class InstanceRecordTest {
                 + "302e302e302e37046469736b03626f6280bbef970d0180bbef970d01f8bbef970d01";
         RegisteredInstance steady = with(instance(FULL, TIME, LATER), LATER, Stability.STEADY);
 
-        assertThat(HexFormat.of().formatHex(InstanceRecord.write(steady).toBytes())).isEqualTo(golden);
         assertThat(InstanceRecord.read(stored(HexFormat.of().parseHex(golden)))).isEqualTo(steady);
     }
 
     @Test
-    void keepsTheBytesOfVersion3() {
+    void readsVersion3() {
         String golden = "030831302e302e302e37a07e01020467727063feff070a6d616e6167656d656e74848e01010280cab5ee"
                 + "01085354415254494e4701067a6f6e652d610104626c75650103312e3202016101623fe0000000000000"
                 + "0201610131016201320305616c697665001e000750415353494e4701d80400075741524e494e47096861"
@@ -98,13 +96,11 @@ class InstanceRecordTest {
                 + "302e302e302e37046469736b03626f6280bbef970d0180bbef970d01f8bbef970d01"
                 + "80bbef970d010102fabbef970d01f8bbef970d01";
 
-        assertThat(HexFormat.of().formatHex(InstanceRecord.write(instance(FULL, TIME, LATER)).toBytes()))
-                .isEqualTo(golden);
         assertThat(InstanceRecord.read(stored(HexFormat.of().parseHex(golden)))).isEqualTo(instance(FULL, TIME, LATER));
     }
 
     @Test
-    void keepsWhatOnlyVersion3Says() {
+    void keepsTheTimesOfHealthChanges() {
         RegisteredInstance plain = instance(PLAIN, TIME, LATER);
         RegisteredInstance healthyEarlier = with(plain, TIME, Stability.STEADY);
         RegisteredInstance turned = with(plain, LATER, new Stability(List.of(LATER), false));
@@ -125,7 +121,7 @@ class InstanceRecordTest {
     }
 
     @Test
-    void keepsTheBytesOfChecksByTls() {
+    void readsChecksByTlsInVersion3AndToday() {
         String golden = "03016802000000025550000000003ff000000000000000040161030101016e012f01f60614000280cab5"
                 + "ee01020608435249544943414c00075741524e494e470968616c662066756c6cf8bbef970d0101620402"
                 + "1b2d2d2d2d2d424547494e2043455254494649434154452d2d2d2d2d00066f72646572730014000280ca"
@@ -145,24 +141,10 @@ class InstanceRecordTest {
                         check("d", new CheckMethod.Http("/", null, new CheckTls(new CheckTls.Nobody(), null),
                                 SCHEDULE))));
 
-        assertThat(HexFormat.of().formatHex(InstanceRecord.write(instance(secured, TIME, LATER)).toBytes()))
-                .isEqualTo(golden);
+        assertThat(InstanceRecord.read(stored(InstanceRecord.write(instance(secured, TIME, LATER)).toBytes())))
+                .isEqualTo(instance(secured, TIME, LATER));
         assertThat(InstanceRecord.read(stored(HexFormat.of().parseHex(golden))))
                 .isEqualTo(instance(secured, TIME, LATER));
-    }
-
-    @Test
-    void says3OfChecksThatEarlierMembersCannotRead() {
-        for (CheckMethod method : List.of(
-                new CheckMethod.Http("/", 443, new CheckTls(new CheckTls.SystemAuthorities(), null), SCHEDULE),
-                new CheckMethod.Grpc("", null, null, SCHEDULE))) {
-            Registration registration = new Registration(new Endpoint("h", 1, false, Map.of()), null, InstanceStatus.UP,
-                    Traits.NONE, List.of(check("a", method)));
-            RegisteredInstance steady = with(instance(registration, TIME, LATER), LATER, Stability.STEADY);
-
-            assertThat(InstanceRecord.write(steady).toBytes()).startsWith(3);
-            assertThat(InstanceRecord.read(stored(InstanceRecord.write(steady).toBytes()))).isEqualTo(steady);
-        }
     }
 
     @Test
@@ -182,8 +164,6 @@ class InstanceRecordTest {
 
         assertThat(HexFormat.of().formatHex(InstanceRecord.write(instance).toBytes())).isEqualTo(golden);
         assertThat(InstanceRecord.read(stored(HexFormat.of().parseHex(golden)))).isEqualTo(instance);
-        assertThat(InstanceRecord.dataVersion(registration.withOrigin(null))).as("for the headers alone")
-                .isEqualTo(DataVersion.ORIGINS);
     }
 
     private static Check check(String id, CheckMethod method) {

@@ -19,7 +19,6 @@ import dev.roster.server.security.Grant;
 import dev.roster.server.security.Rights;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.ForwardingStore;
 import dev.roster.server.store.ReadView;
 import java.time.Duration;
@@ -43,15 +42,6 @@ class MergedRegistrationsTest {
     @AutoClose
     private final LocalStore local = new LocalStore();
     private final ServiceCatalog catalog = new ServiceCatalog(local.store, local.clock, new Random(1));
-
-    @Test
-    void raisesTheDataVersionOnlyForAnOrigin() {
-        catalog.register(APPLICATION, KEY, UP.withOrigin(null));
-        assertThat(local.store.dataVersion()).isEqualTo(DataVersion.FIRST);
-
-        catalog.merge(APPLICATION, KEY, _ -> UP);
-        assertThat(local.store.dataVersion()).isEqualTo(DataVersion.ORIGINS);
-    }
 
     @Test
     void decidesAgainWhenAnotherWasFirst() {

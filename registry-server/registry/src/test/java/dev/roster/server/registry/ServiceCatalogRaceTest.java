@@ -15,17 +15,12 @@ import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.store.Command.GrantLease;
-import dev.roster.server.store.Command.RevokeLeases;
-import dev.roster.server.store.CommandResult.LeaseGranted;
-import dev.roster.server.store.CommandResult.LeasesRevoked;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.ForwardingStore;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
-import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Txn;
 import java.time.Duration;
@@ -43,7 +38,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of an instance when a member dies between two steps, when requests race, and when a replica is behind. */
+/** What becomes of an instance when requests race, and when a replica is behind. */
 class ServiceCatalogRaceTest {
     private static final Duration TTL = Duration.ofSeconds(10);
     private static final Caller CALLER = Callers.of(Role.APPLICATION);
@@ -56,48 +51,6 @@ class ServiceCatalogRaceTest {
     @AfterEach
     void close() {
         local.close();
-    }
-
-    @Test
-    void leavesNothingWhenTheMemberDiesAfterTheGrant() {
-        ServiceCatalog dying = catalog(new ForwardingStore(local.store) {
-            @Override
-            public CompletableFuture<TxnResult> commit(Txn txn) {
-                return CompletableFuture.failedFuture(new OutcomeUnknownException("died"));
-            }
-        });
-
-        assertThatThrownBy(() -> dying.register(CALLER, KEY, at("10.0.0.1")))
-                .isInstanceOf(OutcomeUnknownException.class);
-        assertThat(local.leases()).isEqualTo(1);
-
-        local.pass(TTL);
-        assertThat(local.leases()).isZero();
-        assertThat(local.revision()).isZero();
-    }
-
-    @Test
-    void keepsTheInstanceWhenTheMemberDiesBeforeItEndsTheOldLease() {
-        catalog.register(CALLER, KEY, livingFor(TTL.plusSeconds(1)));
-        ServiceCatalog dying = catalog(new ForwardingStore(local.store) {
-            @Override
-            public CompletableFuture<LeasesRevoked> revokeWithNext(RevokeLeases command) {
-                return CompletableFuture.failedFuture(new OutcomeUnknownException("died"));
-            }
-        });
-
-        assertThat(dying.register(CALLER, KEY, at("10.0.0.2")).replaced()).isTrue();
-        assertThat(local.leases()).isEqualTo(2);
-
-        local.pass(TTL.minusSeconds(1));
-        catalog.renew(CALLER, KEY);
-        local.pass(TTL.minusSeconds(1));
-        assertThat(local.leases()).as("nobody renews the old lease").isEqualTo(1);
-        assertThat(catalog.getInstance(CALLER, KEY).registration().endpoint().host()).isEqualTo("10.0.0.2");
-
-        local.pass(TTL);
-        assertThat(catalog.findInstance(CALLER, KEY)).isEmpty();
-        assertThat(local.leases()).isZero();
     }
 
     @Test
@@ -215,20 +168,6 @@ class ServiceCatalogRaceTest {
 
         assertThat(late.succeeded()).isFalse();
         assertThat(catalog.getInstance(CALLER, KEY)).isEqualTo(acknowledged.instance());
-    }
-
-    @Test
-    void tellsWhyTheLeaseWasRefused() {
-        ServiceCatalog busy = catalog(new ForwardingStore(local.store) {
-            @Override
-            public CompletableFuture<LeaseGranted> grantWithNext(GrantLease command) {
-                return CompletableFuture.failedFuture(new StoreOverloadedException(Duration.ofSeconds(1)));
-            }
-        });
-
-        assertThatThrownBy(() -> busy.register(CALLER, KEY, at("10.0.0.1")))
-                .isInstanceOf(StoreOverloadedException.class);
-        assertThat(local.revision()).isZero();
     }
 
     @Test

@@ -45,11 +45,10 @@ class ServiceRecordTest {
     }
 
     @Test
-    void keepsTheBytesOfVersion1() {
+    void readsVersion1() {
         String golden = "013fe800000000000001067465616d2d61010101610131"
                 + "0104626c7565166d657461646174612e747261636b203d3d20626c756503616e6e80bbef970d00";
 
-        assertThat(HexFormat.of().formatHex(ServiceRecord.write(PLAIN, "ann", TIME).toBytes())).isEqualTo(golden);
         assertThat(ServiceRecord.read(stored(HexFormat.of().parseHex(golden))))
                 .isEqualTo(new DefinedService(KEY, PLAIN, "ann", TIME, 5));
     }

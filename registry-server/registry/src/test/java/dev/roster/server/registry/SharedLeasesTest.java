@@ -23,7 +23,6 @@ import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.CommandResult.TxnResult;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.ForwardingStore;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
@@ -43,7 +42,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SharedLeasesTest {
@@ -62,11 +60,6 @@ class SharedLeasesTest {
         }
     }, local.clock, new Random(1));
     private final SharedLeases leases = catalog.sharedLeases();
-
-    @BeforeEach
-    void finalizeTheUpgrade() {
-        Outcome.await(local.store.agreeOn(DataVersion.SCALE));
-    }
 
     @AfterEach
     void close() {
@@ -228,20 +221,6 @@ class SharedLeasesTest {
         assertThatThrownBy(() -> catalog.register(OWNER, key("b"), lasting(TTL), taken))
                 .hasMessageContaining("another name");
         assertThat(registered()).containsExactly("a");
-    }
-
-    @Test
-    void sharesNothingBeforeTheUpgradeIsFinalized() {
-        try (LocalStore old = new LocalStore()) {
-            old.replicator.stateMachine().addListener(
-                    (command, _) -> assertThat(command instanceof Txn txn && !txn.leases().isEmpty()).isFalse());
-            ServiceCatalog before = new ServiceCatalog(old.store, old.clock, new Random(1));
-
-            assertThat(before.register(OWNER, key("a"), lasting(TTL), SharedLease.of(OWNER, "p")).shared()).isFalse();
-            before.renew(OWNER, key("a"));
-            before.deregister(OWNER, key("a"));
-            assertThat(old.leases()).isZero();
-        }
     }
 
     @Test

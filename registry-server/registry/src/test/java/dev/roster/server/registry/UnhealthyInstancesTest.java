@@ -228,8 +228,9 @@ class UnhealthyInstancesTest {
         assertThat(local.store.view().find(Key.of("registry-known/shop/orders!")).orElseThrow().value().toBytes())
                 .containsExactly(1);
         assertThat(HexFormat.of().formatHex(InstanceRecord.write(instance).toBytes()))
-                .isEqualTo("012b02093132372e302e302e31a0010000013c0004444f574e000000003ff00000000000000000000000000000"
-                        + "010264620772656675736564");
+                .isEqualTo(
+                        "013004093132372e302e302e31a0010000013c0004444f574e000000003ff0000000000000000000000000000000"
+                                + "00000000010264620772656675736564");
     }
 
     private void fallIll(InstanceKey key) {

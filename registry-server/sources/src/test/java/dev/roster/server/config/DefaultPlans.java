@@ -7,8 +7,6 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.Role;
-import dev.roster.server.store.DataVersion;
-import dev.roster.server.store.Outcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -25,7 +23,6 @@ public final class DefaultPlans {
     }
 
     public static void set(LocalStore local, NamespaceName namespace, Duration bake, int... percentages) {
-        Outcome.await(local.store.agreeOn(DataVersion.REFERENCES));
         new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), namespace, 0,
                 new RolloutPolicy(false, 0, false, false,
                         Duration.ofMinutes(1),

@@ -10,7 +10,6 @@ import dev.roster.server.security.AuditSink.AuditChange;
 import dev.roster.server.security.AuditSink.Deed;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.audit.AuditWriter;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.raft.MemberTls;
 import dev.roster.server.trust.ClusterAuthority;
 import dev.roster.server.trust.JoinToken;
@@ -51,7 +50,7 @@ class AuditAppendersTest {
 
     private final MovableClock clock = new MovableClock();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final AuditWriter writer = new AuditWriter("member-1", clock, new SecureRandom(), () -> DataVersion.GRANTS);
+    private final AuditWriter writer = new AuditWriter("member-1", clock, new SecureRandom());
     private final AuditAppenders outlets = new AuditAppenders(writer, Duration.ofMillis(20),
             Thread.ofPlatform().daemon().factory(),
             meters);

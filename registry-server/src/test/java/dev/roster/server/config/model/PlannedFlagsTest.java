@@ -10,8 +10,6 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.config.git.GitSource;
-import dev.roster.server.store.DataVersion;
-import dev.roster.server.store.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +31,6 @@ class PlannedFlagsTest {
         center = new ConfigCenter(directory, GitSource.Edits.REFUSE);
         center.host.commit(Map.of("orders.yml", "a: 1"));
         commit("1");
-        Outcome.await(center.store.agreeOn(DataVersion.REFERENCES));
         withoutPlan = center.backup();
         new NamespaceRules(center.store).set(ConfigCenter.ADMIN, ConfigCenter.REPO, 0,
                 new RolloutPolicy(false, 0, false, false,

@@ -39,6 +39,9 @@ public interface Store {
     /** Throws now if a transaction would be rejected for lack of space, so that its preparation can be saved. */
     default void requireRoom(Txn txn) {}
 
+    /** Throws now if an upgrade is in progress and this key cannot be written yet. For work that cannot be taken back. */
+    default void requireWritable(Key key) {}
+
     /** Like {@link #requireRoom}, but for any number of operations, and without counting them against any share. */
     default void previewRoom(List<Operation> operations) {}
 
@@ -75,9 +78,6 @@ public interface Store {
     /** Revokes leases and deletes their keys. */
     CompletableFuture<LeasesRevoked> revoke(RevokeLeases command);
 
-    /** Revokes leases in the log entry of the next write, or a moment later: for cleanup that nobody waits for. */
-    CompletableFuture<LeasesRevoked> revokeWithNext(RevokeLeases command);
-
     /** Discards old revisions. */
     CompletableFuture<Compacted> compact(Compact command);
 
@@ -109,21 +109,22 @@ public interface Store {
     /** Returns the remaining TTL and the keys of a lease; empty if it does not exist (any more). */
     CompletableFuture<Optional<LeaseStatus>> leaseStatus(LeaseId id);
 
-    /**
-     * Returns the agreed data version, the newest that may be written. It never decreases. Before writing a new format
-     * of key or value, make the members {@linkplain #agreeOn agree} on the version that introduced it.
-     */
+    /** Returns the agreed data version, the newest that may be written. It never decreases. Features do not ask for it. */
     DataVersion dataVersion();
 
     /**
-     * Makes the members agree on a data version. Programs that do not support it can never join again, so call this
-     * only when data of that version is about to be written.
+     * Makes the members agree on a data version. Programs that do not support it can never join again. Every member must
+     * respond.
      *
      * @return completed once they agree, immediately if they already have; fails with
-     *     {@link dev.roster.server.store.StoreException.DataVersionUnknownException} if a member does not support it or
-     *     does not respond
+     *     {@link dev.roster.server.store.StoreException.DataVersionUnknownException} if a member does not support it
      */
-    CompletableFuture<Void> agreeOn(DataVersion version);
+    default CompletableFuture<Void> agreeOn(DataVersion version) {
+        return agreeOn(version, false);
+    }
+
+    /** @param withoutSilent whether members that do not respond are left out, as long as a majority of the voters does */
+    CompletableFuture<Void> agreeOn(DataVersion version, boolean withoutSilent);
 
     /** Returns this member's replica as it is now, possibly behind others. */
     ReadView view();

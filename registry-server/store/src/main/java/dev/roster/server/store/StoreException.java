@@ -42,7 +42,7 @@ public abstract sealed class StoreException extends RuntimeException {
         }
     }
 
-    /** Some members do not support the data version to be written, or have not confirmed it. Nothing was done. */
+    /** Some members do not support the data version to be agreed on. Nothing was done. */
     public static final class DataVersionUnknownException extends StoreException {
         private static final long serialVersionUID = 1L;
 
@@ -59,7 +59,7 @@ public abstract sealed class StoreException extends RuntimeException {
             return version;
         }
 
-        /** Returns the members that do not support it, or are unreachable. */
+        /** Returns the members that do not support it. */
         public List<String> members() {
             return members;
         }
@@ -237,19 +237,32 @@ public abstract sealed class StoreException extends RuntimeException {
     }
 
     /** There is no leader, or the store is starting or stopping. Nothing was done. */
-    public static final class StoreUnavailableException extends StoreException {
+    public static sealed class StoreUnavailableException extends StoreException {
         private static final long serialVersionUID = 1L;
 
         private final Duration retryAfter;
 
         public StoreUnavailableException(Duration retryAfter) {
-            super("the store has no leader now");
+            this("the store has no leader now", retryAfter);
+        }
+
+        private StoreUnavailableException(String message, Duration retryAfter) {
+            super(message);
             this.retryAfter = retryAfter;
         }
 
         /** Returns when to try again. */
         public Duration retryAfter() {
             return retryAfter;
+        }
+    }
+
+    /** The change needs a format that members of the previous release cannot read. Nothing was done. */
+    public static final class UpgradeInProgressException extends StoreUnavailableException {
+        private static final long serialVersionUID = 1L;
+
+        public UpgradeInProgressException() {
+            super("an upgrade is in progress, and this change needs the new data format", Duration.ofSeconds(5));
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
+import dev.roster.server.store.StoreException.UpgradeInProgressException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
@@ -53,7 +54,11 @@ public final class ScheduledPublications {
     /** Publishes the change sets that are due. After a store failure they are retried in the next round. */
     public void round() {
         for (ChangeSetKey key : publisher.due(MAX_OF_A_ROUND)) {
-            publish(key);
+            try {
+                publish(key);
+            } catch (UpgradeInProgressException e) {
+                log.debug("Change set {} waits until the upgrade is finalized", key, e);
+            }
         }
     }
 

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes and decodes stored gray releases. Only those with an audience have format 2. Golden tests guard the bytes. */
+/**
+ * Encodes and decodes stored gray releases. Those with an audience have format 2, the others 1. A format for
+ * both would have to wait for the end of an upgrade, and with it every abort. Golden tests guard the bytes.
+ */
 final class GrayRecord {
     private static final int VERSION = 2;
 

@@ -24,7 +24,6 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
@@ -179,10 +178,6 @@ public final class SecretStores {
     }
 
     private void requireRoom(ReadView view, NamespaceName namespace) {
-        if (DataVersion.REFERENCES.isAfter(store.dataVersion())) {
-            throw new SecretStoreException("Secret stores need data version " + DataVersion.REFERENCES
-                    + ", because older members would deliver references as passwords. Finalize the upgrade with 'roster cluster finalize'");
-        }
         if (view.count(ReferenceReader.storeKeys(namespace)) >= MAX_STORES
                 || view.count(StoreBinding.ALL) >= MAX_ALL_STORES) {
             throw new SecretStoreException(

@@ -31,7 +31,7 @@ public record StoreState(NamespaceName namespace, String store, Instant at, Map<
 
     private static final String PREFIX = "config/secret-store-state/";
 
-    /** Format 2 adds the earlier times, and is written only if there are any. */
+    /** Format 1 lacks the earlier times. */
     private static final int FORMAT = 2;
 
     public static final KeyRange ALL = KeyRange.prefix(PREFIX);
@@ -73,12 +73,10 @@ public record StoreState(NamespaceName namespace, String store, Instant at, Map<
     }
 
     Value toValue() {
-        ValueWriter writer = new ValueWriter(earlier.isEmpty() ? 1 : FORMAT).instant(at).count(failures.size());
+        ValueWriter writer = new ValueWriter(FORMAT).instant(at).count(failures.size());
         new TreeMap<>(failures).forEach((subject, failure) -> writer.text(subject).choice(failure.cause())
                 .text(failure.message()).instant(failure.since()));
-        if (!earlier.isEmpty()) {
-            new TreeSet<>(failures.keySet()).forEach(subject -> writer.optionalInstant(earlier.get(subject)));
-        }
+        new TreeSet<>(failures.keySet()).forEach(subject -> writer.optionalInstant(earlier.get(subject)));
         return writer.toValue();
     }
 

@@ -45,9 +45,10 @@ class ReferenceRecordsTest extends ReferenceFixture {
     void state() {
         StoreState state = new StoreState(HERE, "vault", TIME,
                 Map.of("{vault}db#key", new StoreFailure(StoreFailure.Cause.SEALED, "why", TIME)));
+        String format1 = "Acqkw7MNAAENe3ZhdWx0fWRiI2tleQZTRUFMRUQDd2h5yqTDsw0A";
 
-        assertThat(StoreState.read(stored("config/secret-store-state/default/vault", state.toValue(),
-                "Acqkw7MNAAENe3ZhdWx0fWRiI2tleQZTRUFMRUQDd2h5yqTDsw0A"))).isEqualTo(state);
+        assertThat(StoreState.read(stored("config/secret-store-state/default/vault",
+                Value.of(Base64.getDecoder().decode(format1)), format1))).isEqualTo(state);
 
         StoreState second = new StoreState(HERE, "vault", TIME, state.failures(),
                 Map.of("{vault}db#key", Instant.EPOCH));

@@ -3,7 +3,6 @@ package dev.roster.server.config.reference;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
@@ -14,9 +13,6 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.ReferenceReader;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
-import dev.roster.server.fixture.LocalStore;
-import dev.roster.server.fixture.MemorySecretStore;
-import dev.roster.server.fixture.Vaults;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Txn;
@@ -197,17 +193,6 @@ class ReferenceWritesTest extends ReferenceFixture {
         bind();
         releases.rollBack(ADMIN, ORDERS, 2L, 1, null);
         assertThat(delivered()).isEqualTo(login(1));
-    }
-
-    @Test
-    void aStoreNeedsAFinalizedUpgrade() {
-        try (LocalStore upgraded = new LocalStore()) {
-            assertThatThrownBy(
-                    () -> new SecretStores(upgraded.store, Vaults.open(upgraded), remote.clients, upgraded.clock).set(
-                            ADMIN, HERE,
-                            "vault", 0, MemorySecretStore.request(StoreConnection.Type.VAULT_KV, null, "*", "*")))
-                    .hasMessageContaining("cluster finalize");
-        }
     }
 
     @Test

@@ -116,12 +116,6 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
                 changes, allowedBy);
     }
 
-    /** Returns a copy that members of every version can read. */
-    AuditEntry withoutReason() {
-        return new AuditEntry(at, member, caller, known, role, token, address, requestId, action, target, outcome,
-                changes, null);
-    }
-
     /** Returns the canonical encoding, which is what is hashed. */
     byte[] canonical() {
         ValueWriter writer = new ValueWriter(allowedBy == null ? WITHOUT_REASON : VERSION).instant(at).text(member)

@@ -7,7 +7,6 @@ import dev.roster.server.security.AuditStamp;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.ExternalIdentity;
 import dev.roster.server.security.TokenId;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Value;
@@ -16,7 +15,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates audit entries for this member. Thread-safe. */
@@ -27,19 +25,16 @@ public final class AuditWriter implements AuditStamp {
     private final String member;
     private final InstantSource clock;
     private final SecureRandom random;
-    private final Supplier<DataVersion> agreed;
 
     /**
      * Creates the writer.
      *
      * @param member name of this member
-     * @param agreed the newest data version that may be written
      */
-    public AuditWriter(String member, InstantSource clock, SecureRandom random, Supplier<DataVersion> agreed) {
+    public AuditWriter(String member, InstantSource clock, SecureRandom random) {
         this.member = member;
         this.clock = clock;
         this.random = random;
-        this.agreed = agreed;
     }
 
     @Override
@@ -77,7 +72,6 @@ public final class AuditWriter implements AuditStamp {
 
     /** Returns the operation that stores an entry as pending. */
     PutKey put(AuditEntry entry) {
-        AuditEntry readable = DataVersion.GRANTS.isAfter(agreed.get()) ? entry.withoutReason() : entry;
-        return new PutKey(AuditKeys.pending(entry.at(), random.nextLong()), Value.of(readable.canonical()));
+        return new PutKey(AuditKeys.pending(entry.at(), random.nextLong()), Value.of(entry.canonical()));
     }
 }

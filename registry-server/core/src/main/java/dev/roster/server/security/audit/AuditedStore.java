@@ -10,10 +10,10 @@ import dev.roster.server.store.CommandResult.LeasesRevoked;
 import dev.roster.server.store.CommandResult.Restored;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.ForwardingStore;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.UpdateKey;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.util.List;
@@ -78,12 +78,6 @@ public final class AuditedStore extends ForwardingStore {
     public CompletableFuture<LeasesRevoked> revoke(RevokeLeases command) {
         AuditContext.ofChange();
         return super.revoke(command);
-    }
-
-    @Override
-    public CompletableFuture<LeasesRevoked> revokeWithNext(RevokeLeases command) {
-        AuditContext.ofChange();
-        return super.revokeWithNext(command);
     }
 
     @Override

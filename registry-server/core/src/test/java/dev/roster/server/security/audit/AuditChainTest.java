@@ -20,7 +20,6 @@ import dev.roster.server.security.audit.AuditTrail.AuditQuery;
 import dev.roster.server.security.audit.AuditTrail.AuditVerdict;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
@@ -318,26 +317,6 @@ class AuditChainTest extends AuditFixture {
         }
         BackupFile.check(file);
         return file;
-    }
-
-    /** A hash is made over the one form of an entry, so a form must stay what it was when it was written first. */
-    @Test
-    void keepsTheFormOfEntriesFromBeforeThereWereGrants() {
-        agreed = DataVersion.FIRST;
-        chain(3);
-        AuditLink old = link(2);
-        assertThat(old.canonical().toBytes()[0]).as("as every member reads it").isEqualTo((byte) 1);
-        assertThat(old.entry().allowedBy()).isNull();
-
-        agreed = DataVersion.GRANTS;
-        put(4);
-        sealer(new AuditPolicy(100, Duration.ofDays(30))).round();
-
-        assertThat(link(4).canonical().toBytes()[0]).isEqualTo((byte) 2);
-        assertThat(link(4).entry().allowedBy()).isEqualTo("editor everywhere");
-        assertThat(link(2)).isEqualTo(old);
-        assertThat(verify().flaw()).isNull();
-        assertThat(verify().verified()).isEqualTo(4);
     }
 
     @Test

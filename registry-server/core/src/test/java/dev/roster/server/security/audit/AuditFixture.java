@@ -12,7 +12,6 @@ import dev.roster.server.security.Role;
 import dev.roster.server.security.audit.AuditSealer.AuditPolicy;
 import dev.roster.server.security.audit.AuditTrail.AuditQuery;
 import dev.roster.server.security.audit.AuditTrail.AuditVerdict;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
@@ -36,9 +35,8 @@ abstract class AuditFixture {
     static final Key THING = Key.of("thing");
 
     final LocalStore local = new LocalStore();
-    DataVersion agreed = DataVersion.GRANTS;
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    final AuditWriter writer = new AuditWriter("member-1", local.clock, new SecureRandom(), () -> agreed);
+    final AuditWriter writer = new AuditWriter("member-1", local.clock, new SecureRandom());
     final AuditedStore store = new AuditedStore(local.store, writer);
     boolean diskIsLow;
     final AuditQueue queue = new AuditQueue(writer, () -> diskIsLow, local.clock, meters);

@@ -5,10 +5,10 @@ import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.MemberUsage;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
-import dev.roster.server.cluster.UpgradeFinalizer;
 import dev.roster.server.cluster.UsageSurvey;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Role;
+import dev.roster.server.upgrade.UpgradeFinalizer;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
@@ -16,6 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Reports the cluster status as this member sees it. */
@@ -48,9 +49,11 @@ final class ClusterController {
     @PostMapping("/api/v1/cluster/finalize")
     @RequiresRole(Role.ADMIN)
     @Audited("cluster.finalize")
-    ClusterStatus finalizeUpgrade() {
+    ClusterStatus finalizeUpgrade(@RequestParam(defaultValue = "true") boolean backup,
+            @RequestParam(defaultValue = "false") boolean skipUnhealthy) {
         int before = cluster.state().dataVersion();
-        finalizer.finalizeUpgrade();
+        finalizer.finalizeNow(backup, skipUnhealthy)
+                .ifPresent(file -> AuditContext.note("backup", "none", cluster.state().member() + ":" + file));
         ClusterStatus status = status(ReadOptions.LOCAL);
         AuditContext.note("data version", Integer.toString(before), String.valueOf(status.dataVersion()));
         return status;

@@ -13,7 +13,6 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -61,7 +60,6 @@ public final class EntryEdits {
         }
         quota.admit(tree().namespace(), before.isEmpty() ? 1 : 0,
                 (long) key.size() + value.size() - before.map(tree()::bytesOf).orElse(0L));
-        Outcome.await(store.agreeOn(DataVersion.ORIGINS));
         List<OperationResult> results = change(key, conditions, Layout.put(stored, value), "written").results();
         return new Written(Objects.requireNonNull(found(results.getLast())), found(results.getFirst()));
     }

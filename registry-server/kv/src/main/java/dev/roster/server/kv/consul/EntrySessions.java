@@ -13,7 +13,6 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -90,7 +89,6 @@ public final class EntrySessions {
     public String create(Caller caller, Session.Terms terms, Duration timeout, Duration agentTimeout) {
         layout.tree.requireSomewhere(caller, Tree.WRITE);
         quota.admitLease(layout.tree);
-        Outcome.await(store.agreeOn(DataVersion.ORIGINS));
         String id = new UUID(random.getAsLong(), random.getAsLong()).toString();
         AuditContext.note("session " + id, "", "created");
         // If the session is rejected, this short lease expires by itself.

@@ -10,7 +10,6 @@ import dev.roster.server.kv.Tree;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.CommandResult.TxnResult;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
@@ -89,7 +88,6 @@ public final class EntryTransactions {
         }
         draft.admit(quota);
         Txn txn = draft.toTxn();
-        Outcome.await(store.agreeOn(DataVersion.ORIGINS));
         note(steps);
         TxnResult result = Outcome.await(store.commit(txn));
         return result.succeeded() ? Optional.of(settled(verdict, result.revision())) : Optional.empty();

@@ -8,7 +8,6 @@ import dev.roster.server.platform.FairLimit;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
@@ -111,7 +110,6 @@ public final class StoredQueries {
             caller.require(Role.APPLICATION, scope(definition));
             KeyLimits.checkMost("query", definition.encode().size(), MAX_BYTES, " bytes");
         }
-        Outcome.await(store.agreeOn(DataVersion.ORIGINS));
         turn.lock();
         try {
             return OptimisticChange.<Boolean>byThePresent(store, view -> {

@@ -5,7 +5,6 @@ import dev.roster.server.kv.KeyLimits;
 import dev.roster.server.kv.Steps;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.security.Caller;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -93,7 +92,6 @@ public final class UserEvents {
                 + (name + filters.node + filters.service + filters.tag).getBytes(StandardCharsets.UTF_8).length;
         KeyLimits.checkMost("event", bytes, MAX_BYTES, " bytes");
         layout.tree.require(caller, Tree.WRITE, granted(name));
-        Outcome.await(store.agreeOn(DataVersion.ORIGINS));
         String encoded = Base64.getEncoder().encodeToString(payload);
         turn.lock();
         try {

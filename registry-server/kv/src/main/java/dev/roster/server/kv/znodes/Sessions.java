@@ -10,7 +10,6 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
@@ -102,10 +101,8 @@ public final class Sessions {
                     : CompletableFuture.failedFuture(failure))
                     .thenApply(result -> new Session(ticket.id, timeout, key, lease, result.revision()));
         };
-        return store.agreeOn(DataVersion.ORIGINS)
-                .thenCompose(_ -> AuditContext
-                        .onBehalfOf(caller,
-                                () -> leases.withLease(LeaseId.NONE, timeout.plus(Session.slack(timeout)), attach)));
+        return AuditContext.onBehalfOf(caller,
+                () -> leases.withLease(LeaseId.NONE, timeout.plus(Session.slack(timeout)), attach));
     }
 
     /**

@@ -11,7 +11,6 @@ import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.security.Quotas;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Value;
@@ -182,7 +181,6 @@ class EntriesTest extends EntriesFixture {
         commit(step(Verb.DELETE_TREE, "c/"));
         sessions.destroy(ADMIN, ended);
 
-        assertThat(store.dataVersion()).isEqualTo(DataVersion.ORIGINS);
         assertThat(sessions.find(ADMIN, holder).found()).extracting(Session::terms)
                 .containsExactly(terms(Behavior.RELEASE, DELAY, "db"));
         assertThat(store.view().read(KeyRange.prefix("kv/"), 100).keys().stream()

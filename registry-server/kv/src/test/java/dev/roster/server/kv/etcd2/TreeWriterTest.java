@@ -190,7 +190,7 @@ class TreeWriterTest extends NodesFixture {
     private NodeTree interruptedOnce(Runnable interruption, Executor executor) {
         AtomicBoolean happened = new AtomicBoolean();
         return member(new ForwardingStore(
-                new AuditedStore(store, new AuditWriter("a", clock, new SecureRandom(), store::dataVersion))) {
+                new AuditedStore(store, new AuditWriter("a", clock, new SecureRandom()))) {
             @Override
             public CompletableFuture<TxnResult> commit(Txn txn) {
                 if (!happened.getAndSet(true)) {

@@ -78,6 +78,8 @@ public final class AutomaticUndo {
             return new Result(true, kept.isEmpty()
                     ? null
                     : cut("An undo keeps secrets, their logins and disabled flags: " + String.join(", ", kept)));
+        } catch (StoreException.UpgradeInProgressException e) {
+            return new Result(false, "Items that follow Git cannot be changed until the upgrade is finalized");
         } catch (StoreException.StoreUnavailableException e) {
             throw e;
         } catch (RuntimeException e) {

@@ -32,8 +32,6 @@ import dev.roster.server.rollout.analysis.GrayAnalysis;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Role;
-import dev.roster.server.store.DataVersion;
-import dev.roster.server.store.Outcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -175,7 +173,6 @@ class GrayEvidenceTest extends TwoMembers {
 
     private void publishByDefaultPlan(int bakeSeconds) {
         grays.abort(EDITOR, ITEM, 2, 1, null);
-        Outcome.await(local.store.agreeOn(DataVersion.REFERENCES));
         new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0, new RolloutPolicy(false, 0, false, false,
                 Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofSeconds(bakeSeconds))), null, 0));
         releases.publish(EDITOR, ITEM, new Publication(DocumentFormat.YAML, "size: 5", null),

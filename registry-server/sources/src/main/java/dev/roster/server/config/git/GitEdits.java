@@ -54,6 +54,7 @@ public final class GitEdits implements Upstream {
         NamespaceName namespace = versions.getFirst().item().namespace();
         GitSource source = GitSource.get(view, namespace);
         requirePushable(namespace, source, versions);
+        store.requireWritable(GitKeys.applied(namespace));
         List<Compare> decidedBy = new ArrayList<>(compares);
         decidedBy.addAll(GitKeys.unchanged(view, GitMark.of(namespace)));
         return access.inTurn(namespace, () -> {

@@ -263,6 +263,7 @@ public final class GitFetcher {
         }
 
         private boolean commit(Commit head, Difference difference) {
+            store.requireWritable(GitKeys.applied(namespace));
             List<Operation> further = new ArrayList<>(difference.tracking());
             further.addAll(applied(head, clock.instant(), difference).store(namespace));
             further.add(ended(difference.failure()));

@@ -20,14 +20,6 @@ final class GitKeys {
         return GitMark.applied(namespace);
     }
 
-    static Key options(NamespaceName namespace) {
-        return Key.of("config/git/options/" + namespace);
-    }
-
-    static Key outcome(NamespaceName namespace) {
-        return Key.of("config/git/outcome/" + namespace);
-    }
-
     static Key fetch(NamespaceName namespace) {
         return Key.of("config/git/fetch/" + namespace);
     }

@@ -1,7 +1,6 @@
 package dev.roster.server.config.git;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.config.spring.FileSearch;
 import dev.roster.server.config.transfer.SearchPaths;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
@@ -31,10 +30,6 @@ public record GitLocation(String url, String branch, String folder, List<String>
     /** A {@code ..} could escape an allowed URL prefix. */
     private static final Pattern UPWARDS = Pattern.compile("(?i)(\\.|%2e){2}");
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.+#@-]*");
-
-    /** A folder name in the search paths that release ad65d1c can read. */
-    private static final Pattern BASIC_NAME = Pattern.compile("(?!\\.{0,2}$)[\\w.-]*(?:\\{\\w+}|\\*)?[\\w.-]*");
-    private static final Pattern REPEATED_PLACEHOLDER = Pattern.compile("(\\{\\w+}).*\\1");
 
     /** A location with all its files. */
     public GitLocation(String url, String branch, String folder, List<String> searchPaths) {
@@ -84,34 +79,13 @@ public record GitLocation(String url, String branch, String folder, List<String>
         return parts.group("host");
     }
 
-    /** Returns the part of this location that release ad65d1c can read. */
-    GitLocation basic() {
-        return new GitLocation(url, branch, folder, searchPaths.stream()
-                .map(path -> isBasic(path) ? path : FileSearch.folder(path)).filter(GitLocation::isBasic).toList());
-    }
-
-    private static boolean isBasic(String path) {
-        return Stream.of(path.replaceFirst("/$", "").split("/", -1)).allMatch(BASIC_NAME.asMatchPredicate())
-                && !REPEATED_PLACEHOLDER.matcher(path).find();
-    }
-
-    /** Writes the {@linkplain #basic basic part}. */
     ValueWriter write(ValueWriter writer) {
-        return writer.text(url).text(branch).text(folder).texts(basic().searchPaths);
-    }
-
-    /** Writes the rest, for a record that older releases do not read. */
-    ValueWriter writeRest(ValueWriter writer) {
-        return writer.texts(searchPaths).texts(filter.include()).texts(filter.exclude());
-    }
-
-    GitLocation withRest(ValueReader reader) {
-        return new GitLocation(url, branch, folder, reader.texts("searchPaths"),
-                new FileFilter(reader.texts("include"), reader.texts("exclude")));
+        return writer.text(url).text(branch).text(folder).texts(searchPaths).texts(filter.include())
+                .texts(filter.exclude());
     }
 
     static GitLocation read(ValueReader reader) {
         return new GitLocation(reader.text("url"), reader.text("branch"), reader.text("folder"),
-                reader.texts("searchPaths"));
+                reader.texts("searchPaths"), new FileFilter(reader.texts("include"), reader.texts("exclude")));
     }
 }

@@ -5,6 +5,7 @@ import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.UpgradeInProgressException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -114,6 +115,9 @@ public final class GitPoller {
                 fetcher.fetch(namespace, null);
             } catch (ConfigException e) {
                 log.debug("Namespace {} was not fetched: {}", namespace, e.getMessage());
+            } catch (UpgradeInProgressException e) {
+                resting.put(namespace, clock.instant());
+                log.info("The new commit of namespace {} waits until the upgrade is finalized", namespace);
             } catch (RuntimeException e) {
                 // Top of the thread: nothing above handles this.
                 resting.put(namespace, clock.instant());

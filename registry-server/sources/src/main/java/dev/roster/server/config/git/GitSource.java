@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.NotFollowingException;
 import dev.roster.server.config.GitMark;
+import dev.roster.server.migration.Migrations;
 import dev.roster.server.platform.Sha256;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Value;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
  */
 public record GitSource(Settings settings, String publicKey, boolean hasPassword, boolean hasWebhook, String sealed,
         long number) {
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     /** How changes made in Roster are handled. The names are persisted: add, never rename. */
     public enum Edits {
@@ -66,7 +67,7 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
             hostKeys = hostKeys.stream().map(Settings::fingerprint).distinct().toList();
         }
 
-        /** The settings of a source that has no stored options. */
+        /** Settings that reject a commit with a broken file, and serve no tags or commits. */
         public Settings(GitLocation location, String username, List<String> hostKeys, Duration pollInterval,
                 Edits edits) {
             this(location, username, hostKeys, pollInterval, edits, true, false);
@@ -87,9 +88,7 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
     }
 
     static Optional<GitSource> find(ReadView view, NamespaceName namespace) {
-        return view.find(GitMark.of(namespace)).map(stored -> read(stored.value()))
-                .map(source -> view.find(GitKeys.options(namespace)).map(options -> source.withOptions(options.value()))
-                        .orElse(source));
+        return view.find(GitMark.of(namespace)).map(stored -> read(Migrations.current(view, stored)));
     }
 
     static GitSource get(ReadView view, NamespaceName namespace) {
@@ -105,36 +104,26 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
     }
 
     Value toValue() {
-        return location().write(new ValueWriter(VERSION)).text(settings.username).texts(settings.hostKeys)
+        ValueWriter writer = new ValueWriter(VERSION).text(settings.username).texts(settings.hostKeys)
                 .duration(settings.pollInterval).choice(settings.edits).text(publicKey).flag(hasPassword)
-                .flag(hasWebhook)
-                .text(sealed).number(number).toValue();
-    }
-
-    Value optionsValue() {
-        return location().writeRest(new ValueWriter(VERSION).number(number).text(location().url()))
-                .flag(settings.allOrNothing).flag(settings.tagsAndCommits).toValue();
-    }
-
-    /** Ignores the options if an older release has set the source since they were stored. */
-    GitSource withOptions(Value options) {
-        ValueReader reader = new ValueReader(options, VERSION);
-        if (reader.number("number") != number || !reader.text("url").equals(location().url())) {
-            return this;
-        }
-        Settings all = new Settings(location().withRest(reader), settings.username, settings.hostKeys,
-                settings.pollInterval, settings.edits, reader.flag("allOrNothing"), reader.flag("tagsAndCommits"));
-        reader.end();
-        return new GitSource(all, publicKey, hasPassword, hasWebhook, sealed, number);
+                .flag(hasWebhook).text(sealed).number(number);
+        return location().write(writer).flag(settings.allOrNothing).flag(settings.tagsAndCommits).toValue();
     }
 
     static GitSource read(Value value) {
         ValueReader reader = new ValueReader(value, VERSION);
-        Settings settings = new Settings(GitLocation.read(reader), reader.text("username"), reader.texts("hostKeys"),
-                reader.duration("pollInterval"), reader.choice("edits", Edits.class));
-        GitSource source = new GitSource(settings, reader.text("publicKey"), reader.flag("hasPassword"),
-                reader.flag("hasWebhook"), reader.text("sealed"), reader.number("number"));
+        String username = reader.text("username");
+        List<String> hostKeys = reader.texts("hostKeys");
+        Duration pollInterval = reader.duration("pollInterval");
+        Edits edits = reader.choice("edits", Edits.class);
+        String publicKey = reader.text("publicKey");
+        boolean hasPassword = reader.flag("hasPassword");
+        boolean hasWebhook = reader.flag("hasWebhook");
+        String sealed = reader.text("sealed");
+        long number = reader.number("number");
+        Settings settings = new Settings(GitLocation.read(reader), username, hostKeys, pollInterval, edits,
+                reader.flag("allOrNothing"), reader.flag("tagsAndCommits"));
         reader.end();
-        return source;
+        return new GitSource(settings, publicKey, hasPassword, hasWebhook, sealed, number);
     }
 }

@@ -22,7 +22,6 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
@@ -117,7 +116,7 @@ public final class GitSources {
     }
 
     private static AppliedCommit bare(AppliedCommit applied) {
-        return new AppliedCommit(applied.location(), bare(applied.commit()), applied.at(), List.of());
+        return new AppliedCommit(applied.location(), bare(applied.commit()), applied.at(), List.of(), false, List.of());
     }
 
     private static Fetch bare(Fetch fetch) {
@@ -153,8 +152,6 @@ public final class GitSources {
             GitCredentials credentials = fitted(secrets.applyTo(kept(namespace, before, settings)),
                     settings.location());
             String publicKey = settings.location().usesSsh() ? repositories.publicKey(credentials.privateKey()) : "";
-            // An older member would accept edits that never reach the repository.
-            Outcome.await(store.agreeOn(DataVersion.ORIGINS));
             SecretVault.Sealed sealed = credentials.seal(vault, view, namespace);
             GitSource next = new GitSource(settings, publicKey, !credentials.password().isEmpty(),
                     !credentials.webhookSecret().isEmpty(), sealed.content(), number + 1);
@@ -162,7 +159,7 @@ public final class GitSources {
             compares.addAll(sealed.compares());
             compares.addAll(GitKeys.unchanged(view, GitMark.of(namespace)));
             List<Operation> operations = new ArrayList<>(List.of(new PutKey(GitMark.of(namespace), next.toValue()),
-                    new PutKey(GitKeys.options(namespace), next.optionsValue()), Fetch.request(namespace)));
+                    Fetch.request(namespace)));
             if (before == null) {
                 // These were stopped before, and did not come from this repository.
                 operations.add(new DeleteKeys(PendingChange.keys(namespace)).withoutPrevious());
@@ -251,8 +248,7 @@ public final class GitSources {
             AuditContext.note("repository of " + namespace, describe(GitSource.get(view, namespace)), describe(null));
             return Txn.when(GitKeys.unchanged(view, GitMark.of(namespace)), new DeleteKeys(GitMark.of(namespace)),
                     new DeleteKeys(GitKeys.applied(namespace)), new DeleteKeys(GitKeys.fetch(namespace)),
-                    new DeleteKeys(GitKeys.request(namespace)), new DeleteKeys(GitKeys.options(namespace)),
-                    new DeleteKeys(GitKeys.outcome(namespace)), new DeleteKeys(GitOverrides.key(namespace)),
+                    new DeleteKeys(GitKeys.request(namespace)), new DeleteKeys(GitOverrides.key(namespace)),
                     new DeleteKeys(KeyRange.prefix(GitKeys.formerFile(namespace, ""))).withoutPrevious(),
                     new DeleteKeys(GitKeys.files(namespace)).withoutPrevious());
         });

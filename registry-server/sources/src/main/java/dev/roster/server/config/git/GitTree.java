@@ -78,7 +78,7 @@ public final class GitTree {
 
     /** Returns the store revision at which the files last changed. One commit may be published in several steps. */
     public long revision() {
-        return view.find(GitKeys.applied(namespace)).orElseThrow().modified().value();
+        return GitMark.appliedAt(view, namespace).orElseThrow();
     }
 
     /** Returns the search paths as they were written. The top is always searched, and is not among them. */

@@ -6,7 +6,6 @@
  * <ul>
  * <li>{@code source/<namespace>}: the repository settings, with encrypted credentials
  * <li>{@code applied/<namespace>}: the commit that the items reflect
- * <li>{@code options/<namespace>}, {@code outcome/<namespace>}: what release ad65d1c cannot read of these two
  * <li>{@code file/<namespace>/<path>}: item and blob of each file of that commit
  * <li>{@code former/<namespace>/<item>}: the path of a deleted item's file, for an undo
  * <li>{@code fetch/<namespace>}: the result of the last fetch

@@ -7,11 +7,8 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.git.Fetch.Cause;
 import dev.roster.server.config.git.Fetch.Failure;
-import dev.roster.server.config.git.GitSource.Edits;
-import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.git.Layout.Slot;
 import dev.roster.server.store.Value;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -76,40 +73,13 @@ class GitFormsTest {
         Instant at = Instant.parse("2026-11-21T09:00:00Z");
         Commit commit = new Commit("9f", "team", "why");
         List<FileWarning> remarks = List.of(new FileWarning("a.yml", 2, 3, "odd"));
-        Settings settings = new Settings(LOCATION, "u", List.of(), Duration.ofMinutes(1), Edits.COMMIT);
 
-        assertStored(new GitSource(settings, "key", true, false, "sealed", 3), GitSource::toValue, GitSource::read,
-                "AQpnaXRAaG9zdDpjBG1haW4BZgINe2FwcGxpY2F0aW9ufQZzaGFyZWQBdQB4AAZDT01NSVQDa2V5AQAGc2VhbGVkBg==");
-        assertStored(new AppliedCommit(LOCATION, commit, at, remarks), AppliedCommit::toValue, AppliedCommit::read,
-                "AQpnaXRAaG9zdDpjBG1haW4BZgINe2FwcGxpY2F0aW9ufQZzaGFyZWQCOWYEdGVhbQN3aHmg9oqwDQABBWEueW1sBAYDb2Rk");
         assertStored(new Fetch(at, 9, new Failure(Cause.REFUSED, commit, "broken", remarks)), Fetch::toValue,
                 Fetch::read, "AaD2irANABIBB1JFRlVTRUQBAjlmBHRlYW0Dd2h5BmJyb2tlbgEFYS55bWwEBgNvZGQ=");
         assertStored(new TrackedFile(new ItemName("a"), "e6"), TrackedFile::toValue, TrackedFile::read, "AQFhAmU2");
         assertStored("a/b", TrackedFile::pathValue, TrackedFile::readPath, "AQNhL2I=");
         assertStored(new GitCredentials("p", "k", "w"), one -> Value.of(Base64.getEncoder().encode(one.toBytes())),
                 value -> GitCredentials.read(Base64.getDecoder().decode(value.utf8())), "QVFGd0FXc0Jkdz09");
-    }
-
-    @Test
-    void storesWhatOlderReleasesCannotReadInRecordsOfItsOwn() {
-        GitLocation location = new GitLocation("git@host:c", "main", "", List.of("./a", "**"),
-                new FileFilter(List.of("i"), List.of("e")));
-        GitSource source = new GitSource(
-                new Settings(location, "", List.of(), Duration.ofMinutes(1), Edits.REFUSE, false, true), "", false,
-                false, "", 3);
-        AppliedCommit applied = new AppliedCommit(location, new Commit("9f", "", ""), Instant.EPOCH, List.of(), true,
-                List.of("a.yml"));
-        GitSource older = GitSource.read(source.toValue());
-        AppliedCommit olderApplied = AppliedCommit.read(applied.toValue());
-
-        assertStored(source, GitSource::optionsValue, older::withOptions, "AQYKZ2l0QGhvc3Q6YwIDLi9hAioqAQFpAQFlAAE=");
-        assertStored(applied, AppliedCommit::outcomeValue, olderApplied::withOutcome,
-                "AQI5ZgAAAgMuL2ECKioBAWkBAWUBAQVhLnltbA==");
-        assertThat(older.location().searchPaths()).containsExactly("a");
-        assertThat(older.settings().allOrNothing()).isTrue();
-        assertThat(olderApplied.location()).as("an older leader asks before it deletes").isNotEqualTo(older.location());
-        GitSource setByOlder = new GitSource(older.settings(), "", false, false, "", 4);
-        assertThat(setByOlder.withOptions(source.optionsValue())).isEqualTo(setByOlder);
     }
 
     @Test

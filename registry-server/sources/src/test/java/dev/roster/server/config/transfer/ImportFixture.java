@@ -43,7 +43,7 @@ abstract class ImportFixture {
 
     final LocalStore local = new LocalStore();
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    final AuditWriter audit = new AuditWriter("a", local.clock, new SecureRandom(), local.store::dataVersion);
+    final AuditWriter audit = new AuditWriter("a", local.clock, new SecureRandom());
     final SecretVault vault = Vaults.open(local);
     final ConfigReleases releases = DefaultPlans.releases(local, vault);
     final ConfigImports imports = imports(local.store, releases);

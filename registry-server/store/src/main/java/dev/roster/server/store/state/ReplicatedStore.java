@@ -83,11 +83,6 @@ public final class ReplicatedStore implements Store {
     }
 
     @Override
-    public CompletableFuture<LeasesRevoked> revokeWithNext(RevokeLeases command) {
-        return replicator.proposeWithNext(command).thenApply(LeasesRevoked.class::cast);
-    }
-
-    @Override
     public CompletableFuture<Compacted> compact(Compact command) {
         return replicator.propose(command).thenApply(Compacted.class::cast);
     }
@@ -146,9 +141,9 @@ public final class ReplicatedStore implements Store {
     }
 
     @Override
-    public CompletableFuture<Void> agreeOn(DataVersion version) {
+    public CompletableFuture<Void> agreeOn(DataVersion version, boolean withoutSilent) {
         return version.isAfter(machine.dataVersion())
-                ? replicator.agreeOn(version)
+                ? replicator.agreeOn(version, withoutSilent)
                 : CompletableFuture.completedFuture(null);
     }
 

@@ -49,11 +49,11 @@ public interface Replicator extends AutoCloseable {
     CompletableFuture<Optional<Duration>> timeToLive(LeaseId id);
 
     /**
-     * Agrees with all other members on a data version.
+     * Agrees with the other members on a data version.
      *
      * @return as {@link dev.roster.server.store.Store#agreeOn}
      */
-    default CompletableFuture<Void> agreeOn(DataVersion version) {
+    default CompletableFuture<Void> agreeOn(DataVersion version, boolean withoutSilent) {
         return propose(new RaiseDataVersion(version)).thenAccept(_ -> {});
     }
 

@@ -52,6 +52,8 @@ public final class SnapshotTaker {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
 
+    private static final DataVersion FIRST_WITH_STATE_FILES = new DataVersion(6);
+
     /** A shorter log replays too quickly to justify a snapshot. */
     static final long MIN_LOG_BYTES = 4L * MemberDirectory.SEGMENT_BYTES;
 
@@ -252,7 +254,8 @@ public final class SnapshotTaker {
     }
 
     private Optional<StateFiles.Written> writeState(Part part, long index, DataOutput sealed) throws IOException {
-        if (DataVersion.SCALE.isAfter(part.image().dataVersion())) {
+        // Until the version is raised, this member may still be refused and must leave data that its old release reads.
+        if (FIRST_WITH_STATE_FILES.isAfter(part.image().dataVersion())) {
             part.image().writeTo(sealed);
             return Optional.empty();
         }

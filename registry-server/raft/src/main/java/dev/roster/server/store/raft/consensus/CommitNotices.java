@@ -9,11 +9,9 @@ import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.storage.journal.Indexed;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A read replica gets its entries at the same moments. One append then carries both, and never delays the voters'.
  *
  * <p>A notice is a one-way message of 16 bytes: term and index. A follower obeys it only if its last entry has that term.
- * Its log is then a prefix of that leader's (Raft §5.3), so a notice may be lost, late or repeated. Members without
- * {@code MemberVersion.oneWayMessages} get an append without entries instead.
+ * Its log is then a prefix of that leader's (Raft §5.3), so a notice may be lost, late or repeated.
  *
  * <p>Used by the Raft thread, except for {@link #open} and {@link #readWaitsFor}.
  */
@@ -37,15 +34,13 @@ public final class CommitNotices {
     private final DurableRaftContext raft;
     private final LongSupplier nanoTime;
     private final Map<MemberId, Follower> followers = new ConcurrentHashMap<>();
-    private volatile @Nullable Channel channel;
+    private volatile @Nullable ClusterCommunicationService channel;
     private boolean timerSet;
     /** The last term in which this member has committed an entry as the leader. */
     private long committedTerm;
     /** The latest notice received. It may have overtaken the entries that it names. */
     private long noticedTerm;
     private long noticedIndex;
-
-    private record Channel(ClusterCommunicationService messages, Predicate<MemberId> understands) {}
 
     private static final class Follower {
         volatile long told;
@@ -58,9 +53,9 @@ public final class CommitNotices {
         this.nanoTime = nanoTime;
     }
 
-    /** Starts receiving notices, and sending them to the members that understand them. */
-    public void open(ClusterCommunicationService messages, Predicate<MemberId> understands) {
-        channel = new Channel(messages, understands);
+    /** Starts receiving and sending notices. */
+    public void open(ClusterCommunicationService messages) {
+        channel = messages;
         raft.addRoleChangeListener(_ -> followers.clear());
         raft.getCluster().addListener(change -> followers.remove(change.subject().memberId()));
         var _ = messages.<ByteBuffer>subscribe(SUBJECT, ByteBuffer::wrap,
@@ -139,18 +134,11 @@ public final class CommitNotices {
 
     /** Best effort: a member that misses the notice learns the index with the next append. */
     private void sendTo(MemberId member) {
-        Channel to = channel;
-        if (to != null && to.understands().test(member)) {
-            var _ = to.messages().unicast(SUBJECT,
+        ClusterCommunicationService messages = channel;
+        if (messages != null) {
+            var _ = messages.unicast(SUBJECT,
                     ByteBuffer.allocate(2 * Long.BYTES).putLong(raft.getTerm()).putLong(raft.getCommitIndex()),
                     ByteBuffer::array, member, true);
-        } else if (raft.getProtocol() instanceof GuardedProtocol protocol) {
-            // A leader raises the commit index to entries of its own term only (Raft §5.4.2).
-            var _ = protocol.announce(member, AppendRequest.builder().withTerm(raft.getTerm())
-                    .withLeader(raft.localMemberId()).withPrevLogIndex(raft.getCommitIndex())
-                    .withPrevLogTerm(raft.getTerm()).withCommitIndex(raft.getCommitIndex())
-                    // The members' serializer knows this class, but not that of List.of().
-                    .withEntries(Collections.emptyList()).build());
         }
     }
 

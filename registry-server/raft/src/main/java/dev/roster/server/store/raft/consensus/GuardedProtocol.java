@@ -3,7 +3,6 @@ package dev.roster.server.store.raft.consensus;
 import io.atomix.cluster.MemberId;
 import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.RaftError;
-import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.partition.impl.RaftServerCommunicator;
 import io.atomix.protocols.raft.protocol.AppendRequest;
@@ -30,8 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The protocol between members. It passes Raft messages through the guards against the defects of Atomix 3.1.12, and
- * adds no message or field before data version 6, so it is compatible with members of earlier versions.
+ * The protocol between members. It passes Raft messages through the guards against the defects of Atomix 3.1.12.
  */
 public final class GuardedProtocol extends RaftServerCommunicator {
 
@@ -60,11 +58,6 @@ public final class GuardedProtocol extends RaftServerCommunicator {
         return guards.join().replication().append(member, request);
     }
 
-    /** Sends an append for {@link CommitNotices}. It may arrive late, so a rejection implies nothing about the peer's log. */
-    public CompletableFuture<AppendResponse> announce(MemberId member, AppendRequest request) {
-        return wire.append(member, request);
-    }
-
     @Override
     public CompletableFuture<ConfigureResponse> configure(MemberId member, ConfigureRequest request) {
         return guards.join().replication().configure(member);
@@ -91,10 +84,6 @@ public final class GuardedProtocol extends RaftServerCommunicator {
      */
     @Override
     public CompletableFuture<JoinResponse> join(MemberId member, JoinRequest request) {
-        if (!request.member().memberId().equals(guards.join().raft().localMemberId())) {
-            // Forwarded for a member of an earlier version.
-            return wire.join(member, request);
-        }
         Collection<RaftMember> members = guards.join().raft().getCluster().getMembers();
         return CompletableFuture.completedFuture(members.contains(request.member())
                 ? JoinResponse.builder().withStatus(RaftResponse.Status.OK).withIndex(0).withTerm(0).withTime(1)
@@ -102,13 +91,10 @@ public final class GuardedProtocol extends RaftServerCommunicator {
                 : notAMember());
     }
 
-    /** Only members of earlier versions send join requests. Atomix would add any member that sends one. */
+    /** No member sends join requests, and Atomix would add anyone who did. */
     @Override
     public void registerJoinHandler(Function<JoinRequest, CompletableFuture<JoinResponse>> handler) {
-        super.registerJoinHandler(request -> onRaftThread(guard -> guard.raft().getRole() == RaftServer.Role.LEADER
-                && guard.raft().getCluster().getMember(request.member().memberId()) == null
-                        ? CompletableFuture.completedFuture(notAMember())
-                        : guard.raft().getRaftRole().onJoin(request)));
+        super.registerJoinHandler(_ -> CompletableFuture.completedFuture(notAMember()));
     }
 
     private static JoinResponse notAMember() {

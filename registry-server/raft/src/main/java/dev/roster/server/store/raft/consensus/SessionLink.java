@@ -11,7 +11,6 @@ import io.atomix.primitive.service.ServiceConfig;
 import io.atomix.primitive.session.SessionClient;
 import io.atomix.protocols.raft.RaftClient;
 import io.atomix.protocols.raft.protocol.CommandRequest;
-import io.atomix.protocols.raft.protocol.RaftResponse;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Results come from the local replica, so a proposal is a one-way message: session and sequence number (8 bytes each),
  * the sender's name (its length in 4 bytes, then UTF-8), and the batch. The leader responds only to reject it, with the
- * session. A leader without {@code MemberVersion.oneWayMessages} gets Atomix's request instead. Thread-safe.
+ * session.  Thread-safe.
  */
 public final class SessionLink implements LogLink {
 
@@ -48,19 +45,17 @@ public final class SessionLink implements LogLink {
     private final StorePrimitiveType type;
     private final DurableRaftContext raft;
     private final ClusterCommunicationService messages;
-    private final Predicate<MemberId> understands;
     private final ProposalRounds rounds;
     private final byte[] name;
     /** The last send of each open session. A rejection ends the session, so it does not matter which batch it is for. */
     private final Map<Long, CompletableFuture<Void>> lastSends = new ConcurrentHashMap<>();
 
     public SessionLink(RaftClient client, StorePrimitiveType type, DurableRaftContext raft,
-            ClusterCommunicationService messages, Predicate<MemberId> understands) {
+            ClusterCommunicationService messages) {
         this.client = client;
         this.type = type;
         this.raft = raft;
         this.messages = messages;
-        this.understands = understands;
         this.rounds = new ProposalRounds(raft, ((GuardedProtocol) raft.getProtocol())::commandsMayPass);
         this.name = raft.localMemberId().id().getBytes(StandardCharsets.UTF_8);
         var _ = messages.<ByteBuffer>subscribe(PROPOSE, ByteBuffer::wrap, this::received, raft.getThreadContext());
@@ -100,7 +95,7 @@ public final class SessionLink implements LogLink {
         if (leader == null || leader.equals(raft.localMemberId())) {
             raft.getThreadContext()
                     .execute(() -> rounds.propose(request(session, sequence, batch), () -> fail(session)));
-        } else if (understands.test(leader)) {
+        } else {
             ByteBuffer proposal = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + name.length + batch.length)
                     .putLong(session).putLong(sequence).putInt(name.length).put(name).put(batch);
             var _ = messages.unicast(PROPOSE, proposal, ByteBuffer::array, leader, true).whenComplete((_, error) -> {
@@ -108,16 +103,6 @@ public final class SessionLink implements LogLink {
                     raft.getThreadContext().execute(() -> fail(session));
                 }
             });
-        } else {
-            var _ = raft.getProtocol().command(leader, request(session, sequence, batch))
-                    .whenCompleteAsync((response, error) -> {
-                        // Atomix's timeout can be as short as 100 ms. The proposer has its own.
-                        if (error == null
-                                ? response.status() != RaftResponse.Status.OK
-                                : !(error.getCause() instanceof TimeoutException)) {
-                            fail(session);
-                        }
-                    }, raft.getThreadContext());
         }
     }
 

@@ -164,9 +164,14 @@ public final class AtomixReplicator implements Replicator {
         return engine.keepAlives.timeToLive(id);
     }
 
+    /** Returns whether a Helm rollback to the previous release has just begun. */
+    public boolean isRollingBack() {
+        return engine.rollbacks.isRollingBack();
+    }
+
     @Override
-    public CompletableFuture<Void> agreeOn(DataVersion version) {
-        return engine.versions.agreeOn(version);
+    public CompletableFuture<Void> agreeOn(DataVersion version, boolean withoutSilent) {
+        return engine.versions.agreeOn(version, withoutSilent);
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.raft.FatalHandler;
 import dev.roster.server.store.raft.HoldBackRules;
 import dev.roster.server.store.raft.LogMetrics;
-import dev.roster.server.store.raft.MemberVersion;
 import dev.roster.server.store.raft.RaftConfig;
 import dev.roster.server.store.raft.compaction.SnapshotTaker.CapturedImage;
 import dev.roster.server.store.raft.consensus.AppliedIndex;
@@ -69,6 +68,7 @@ final class MemberEngine implements AutoCloseable {
     final MembershipRelay members;
     final PeerCalls peerCalls;
     final VersionAgreement versions;
+    final RollbackRefusal rollbacks;
     final DiskWatch disk;
     final StateQuota quota;
     final MemberHealth health;
@@ -90,7 +90,7 @@ final class MemberEngine implements AutoCloseable {
         LogMetrics metrics = new LogMetrics(meters);
         this.config = config;
         this.replica = machine.stateMachine();
-        this.quota = new StateQuota(replica::bytes, replica::dataVersion, maxStateBytes, meters);
+        this.quota = new StateQuota(replica::bytes, maxStateBytes, meters);
         FatalHandler unlessClosing = (message, cause) -> {
             if (closing) {
                 LOG.debug("while closing: {}", message, cause);
@@ -106,7 +106,7 @@ final class MemberEngine implements AutoCloseable {
                         unlessClosing));
         this.node = RaftNode.open(config, directory, types, applied, images, files, network, metrics, unlessClosing);
         this.proposer = new Proposer(new SecureRandom().nextLong(),
-                node.openLink(types, this::understandsOneWayMessages),
+                node.openLink(types),
                 config.isStandalone(),
                 config.commandTimeout(), System::nanoTime, completions, metrics);
         this.readIndex = node.newReadIndex();
@@ -120,7 +120,7 @@ final class MemberEngine implements AutoCloseable {
         this.forwardedKeepAlives = new KeepAliveBatcher(keepAlives::keepAlive);
         this.expiry = new ExpiryRelay(peers, warden, silence);
         this.members = new MembershipRelay(peers, node.membership(), node.raftThread(), node::takeOver,
-                disk::hasRoom, node.syncs(), replica::dataVersion);
+                disk::hasRoom, node.syncs());
         this.diskHandover = new DiskHandover(disk, node.syncs(), members, config.electionTimeout(), metrics,
                 System::nanoTime);
         this.diskRelief = new DiskRelief(() -> DiskRelief.sizeOf(directory.raft()), files::hasRoomFor,
@@ -128,9 +128,10 @@ final class MemberEngine implements AutoCloseable {
                 node::requestSnapshot);
         this.peerCalls = new PeerCalls(node.messages(), node.transport()::connectionsTo);
         this.versions = new VersionAgreement(peerCalls, config.version(), node.memberList()::others,
-                node.memberList()::isReplica, replica,
+                node.memberList()::roleOf, replica,
                 this::readBarrier, proposer::propose, System::nanoTime, meters);
-        this.health = new MemberHealth(node, peers, peerCalls, expiry, versions, replica, applied, TICK, meters);
+        this.rollbacks = new RollbackRefusal(node.transport().getMessagingService(), replica::dataVersion);
+        this.health = new MemberHealth(node, peers, peerCalls, versions, replica, applied, TICK, meters);
         replica.addListener(new VersionGuard(replica, config.version().knows(), directory, unlessClosing));
     }
 
@@ -143,7 +144,7 @@ final class MemberEngine implements AutoCloseable {
         members.open();
         versions.open();
         health.open();
-        var _ = node.join().whenComplete((joined, error) -> {
+        var _ = node.join(rollbacks).whenComplete((joined, error) -> {
             if (error != null && !closing) {
                 fatal.fatal("This member could not take part in the cluster: " + error.getMessage(), error);
             }
@@ -151,10 +152,6 @@ final class MemberEngine implements AutoCloseable {
         proposer.connect();
         var _ = pulse.scheduleAtFixedRate(this::beat, 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
         var _ = ticker.scheduleAtFixedRate(this::tick, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    private boolean understandsOneWayMessages(MemberId member) {
-        return versions.of(member.id(), false).filter(MemberVersion::oneWayMessages).isPresent();
     }
 
     private void applied(long index, Batch batch, byte[] outcomes) {

@@ -9,7 +9,6 @@ import dev.roster.server.store.raft.health.LeaderCallers;
 import dev.roster.server.store.raft.health.RaftThreadWatch;
 import dev.roster.server.store.raft.health.StallWatch;
 import dev.roster.server.store.raft.health.StateComparison;
-import dev.roster.server.store.raft.lease.ExpiryRelay;
 import dev.roster.server.store.raft.membership.MemberReachability;
 import dev.roster.server.store.raft.membership.StallRelay;
 import dev.roster.server.store.raft.membership.VersionAgreement;
@@ -53,7 +52,7 @@ final class MemberHealth implements StateComparison.Member, AutoCloseable {
     private long callersLookedAt = System.nanoTime();
 
     /** @param interval the time between two calls of {@link #look} */
-    MemberHealth(RaftNode node, LeaderCall.Peers peers, PeerCalls calls, ExpiryRelay expiry, VersionAgreement versions,
+    MemberHealth(RaftNode node, LeaderCall.Peers peers, PeerCalls calls, VersionAgreement versions,
             StateMachine replica, AppliedIndex applied, Duration interval, MeterRegistry meters) {
         this.self = peers.self().id();
         this.node = node;
@@ -63,7 +62,7 @@ final class MemberHealth implements StateComparison.Member, AutoCloseable {
         this.applies = new ApplyWatch(node::commitIndex, node::lastApplied, System::nanoTime, Thread::getAllStackTraces,
                 meters);
         this.callers = new LeaderCallers(self, this::members, node::stepDown);
-        this.stallRelay = new StallRelay(peers, expiry, callers::calledBy);
+        this.stallRelay = new StallRelay(peers, callers::calledBy);
         this.stalls = new StallWatch(self, node::replication, stallRelay::ask, raftThread::blockedFor,
                 System::nanoTime);
         this.comparison = new StateComparison(this, calls, replica, applied, comparing, System::nanoTime, meters);

@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft.engine;
 
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.raft.MemberAddress;
 import dev.roster.server.store.raft.MemberTls;
 import dev.roster.server.store.raft.MembershipChange;
@@ -41,6 +42,9 @@ public final class MemberPort implements Shrinking.Calls, AutoCloseable {
     /** {@code GracefulLeave.SUBJECT}: members of every later version have to understand it. */
     private static final String LEAVE = PeerCalls.PREFIX + "member/leave";
 
+    /** Nobody calls back, so this tells members which data version the caller knows; see {@link RollbackRefusal}. */
+    private static final int REPORTED_PORT = DataVersion.NEWEST.number();
+
     private static final Duration QUESTION = Duration.ofSeconds(3);
     private static final Duration CHANGE = Duration.ofSeconds(10);
 
@@ -69,7 +73,7 @@ public final class MemberPort implements Shrinking.Calls, AutoCloseable {
                 config.setTlsConfig(files.tlsConfig());
             }
             GuardedMessaging messages = new GuardedMessaging(
-                    new PeerVerifier(new MemberAddress("", loopback, 0), List.of()), config);
+                    new PeerVerifier(new MemberAddress("", loopback, REPORTED_PORT), List.of()), config);
             messages.start().join();
             return new MemberPort(messages);
         } catch (GeneralSecurityException | CompletionException e) {

@@ -71,7 +71,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -223,7 +222,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /** Joins the group. The future completes when a leader is known and this member has caught up once. */
-    CompletableFuture<RaftServer> join() {
+    CompletableFuture<RaftServer> join(RollbackRefusal rollbacks) {
         var _ = timer.scheduleAtFixedRate(this::lookForOutsiders, 1, 1, TimeUnit.SECONDS);
         if (raft.divergence().isOn()) {
             // It only tells the others that it has diverged.
@@ -237,7 +236,7 @@ public final class RaftNode implements AutoCloseable {
             return replica.start()
                     .thenCompose(id -> begin(new Bootstrap.Outcome(id, Bootstrap.Outcome.Role.REPLICA, 0)));
         }
-        inquiry.open(this::standingOf);
+        rollbacks.open(this::standingOf);
         deadReplicas.start();
         if (raft.hasData() || raft.abstention().isOn() || (raft.hasVoted() && identity.cluster() != null)) {
             scope.enter(identity.id());
@@ -422,9 +421,9 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /** Starts handling proposals and commit notices, and returns the link for this member's own batches. */
-    SessionLink openLink(StorePrimitiveType type, Predicate<MemberId> understandsOneWayMessages) {
-        raft.notices().open(scope, understandsOneWayMessages);
-        return new SessionLink(client, type, raft, scope, understandsOneWayMessages);
+    SessionLink openLink(StorePrimitiveType type) {
+        raft.notices().open(scope);
+        return new SessionLink(client, type, raft, scope);
     }
 
     /** Returns the leader as far as this member knows, or null. */

@@ -61,8 +61,7 @@ public final class LeaderCallers {
         }
         List<MemberStatus> voters = members.get().stream().filter(MemberStatus::voter).toList();
         List<String> expected = voters.stream()
-                .filter(voter -> !voter.id().equals(self) && voter.reachable() && voter.version() != null
-                        && voter.version().namesItsCalls())
+                .filter(voter -> !voter.id().equals(self) && voter.reachable() && voter.version() != null)
                 .map(MemberStatus::id).filter(voter -> !called.contains(voter)).toList();
         called.clear();
         silentChecks.keySet().retainAll(expected);

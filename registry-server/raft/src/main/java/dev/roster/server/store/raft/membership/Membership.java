@@ -1,6 +1,5 @@
 package dev.roster.server.store.raft.membership;
 
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.raft.MembershipChange;
 import dev.roster.server.store.raft.MembershipRefusedException;
 import dev.roster.server.store.raft.MembershipRefusedException.Reason;
@@ -76,8 +75,8 @@ public final class Membership {
                 .withMember(new DefaultRaftMember(MemberId.from(change.member()), type, Instant.now())).build()));
     }
 
-    /** Adds a read replica. Before {@link DataVersion#SCALE}, an older leader could take it for a learner and promote it. */
-    CompletableFuture<Void> addReplica(MembershipChange.AddReplica change, DataVersion agreed) {
+    /** Adds a read replica. */
+    CompletableFuture<Void> addReplica(MembershipChange.AddReplica change) {
         if (isReplica(change.member())) {
             return raft.getCluster().getConfiguration().index() <= raft.getCommitIndex()
                     ? CompletableFuture.completedFuture(null)
@@ -85,10 +84,6 @@ public final class Membership {
         }
         if (find(change.member()).isPresent()) {
             return refused(Reason.EXISTS, change.member() + " is a voter or learner");
-        }
-        if (DataVersion.SCALE.isAfter(agreed)) {
-            return refused(Reason.NO_REPLICAS, "read replicas need data version " + DataVersion.SCALE
-                    + ", and the cluster has " + agreed + ". Finalize the upgrade: bin/roster cluster finalize");
         }
         if (raft.getCluster().getRemoteMemberStates(ActiveConfiguration.REPLICA).size() >= MAX_REPLICAS) {
             return refused(Reason.NO_REPLICAS,

@@ -1,6 +1,5 @@
 package dev.roster.server.store.raft.membership;
 
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.raft.MembershipChange;
 import dev.roster.server.store.raft.MembershipChange.AddLearner;
 import dev.roster.server.store.raft.MembershipChange.AddReplica;
@@ -51,7 +50,6 @@ public final class MembershipRelay {
     private final Supplier<CompletableFuture<?>> takeOver;
     private final BooleanSupplier hasRoom;
     private final RecentSyncs syncs;
-    private final Supplier<DataVersion> agreed;
 
     /**
      * Creates the relay.
@@ -61,15 +59,13 @@ public final class MembershipRelay {
      * @param hasRoom whether there is room on the disk of this member
      */
     public MembershipRelay(LeaderCall.Peers peers, Membership membership, Executor raftThread,
-            Supplier<CompletableFuture<?>> takeOver, BooleanSupplier hasRoom, RecentSyncs syncs,
-            Supplier<DataVersion> agreed) {
+            Supplier<CompletableFuture<?>> takeOver, BooleanSupplier hasRoom, RecentSyncs syncs) {
         this.syncs = syncs;
         this.peers = peers;
         this.membership = membership;
         this.raftThread = raftThread;
         this.takeOver = takeOver;
         this.hasRoom = hasRoom;
-        this.agreed = agreed;
         this.call = new LeaderCall(peers, CHANGE, TIMEOUT,
                 question -> CompletableFuture.completedFuture(question)
                         .thenComposeAsync(asked -> membership.afterReplicas(() -> make(decode(asked))), raftThread)
@@ -129,7 +125,7 @@ public final class MembershipRelay {
     private CompletableFuture<Void> make(MembershipChange change) {
         return switch (change) {
             case AddLearner add -> membership.add(add);
-            case AddReplica add -> membership.addReplica(add, agreed.get());
+            case AddReplica add -> membership.addReplica(add);
             case RemoveReplica remove -> membership.removeReplica(remove);
             case Promote promote -> membership.promote(promote);
             case Remove remove when membership.isSelf(remove.member()) -> leaveOffice();

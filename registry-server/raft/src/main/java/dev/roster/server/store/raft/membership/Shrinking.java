@@ -123,7 +123,7 @@ public final class Shrinking {
             progress.accept(successor + " leads");
         }
         begun.add(member.id());
-        // A member that is dead, or runs the first version, cannot remove itself.
+        // A member that is dead cannot remove itself.
         String refusal = calls.leave(member, cluster)
                 .or(() -> askLeader(Stream.concat(staying.stream(), listed.stream()).toList(), cluster,
                         new MembershipChange.Remove(member.id())))

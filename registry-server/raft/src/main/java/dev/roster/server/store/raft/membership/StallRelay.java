@@ -1,6 +1,5 @@
 package dev.roster.server.store.raft.membership;
 
-import dev.roster.server.store.raft.lease.ExpiryRelay;
 import dev.roster.server.store.raft.transport.LeaderCall;
 import io.atomix.cluster.MemberId;
 import java.nio.charset.StandardCharsets;
@@ -10,14 +9,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Asks the leader for its commit index and for the members that it finds stalled. The request is the caller's name; that of an older member is empty. The response is
+ * Asks the leader for its commit index and for the members that it finds stalled. The request is the caller's name. The response is
  * a line with the index, one with those members, separated by commas, and one with the {@linkplain DeadReplicas#silent
- * silent} read replicas. Older leaders omit the third; lines that later versions add are ignored.
+ * silent} read replicas. Lines that later versions add are ignored.
  */
 public final class StallRelay {
 
     private final LeaderCall call;
-    private final ExpiryRelay older;
     private final byte[] name;
     private volatile Supplier<Report> own = () -> Report.EMPTY;
 
@@ -41,18 +39,12 @@ public final class StallRelay {
         }
     }
 
-    /**
-     * Makes the relay.
-     *
-     * @param older a request that leaders of every version know
-     */
-    public StallRelay(LeaderCall.Peers peers, ExpiryRelay older, Consumer<String> callers) {
+    public StallRelay(LeaderCall.Peers peers, Consumer<String> callers) {
         this.name = peers.self().id().getBytes(StandardCharsets.UTF_8);
         this.call = new LeaderCall(peers, "member/stalls", caller -> {
             callers.accept(new String(caller, StandardCharsets.UTF_8));
             return CompletableFuture.completedFuture(own.get().encode());
         });
-        this.older = older;
     }
 
     /** Begins to respond to the other members, with these reports. */
@@ -61,10 +53,9 @@ public final class StallRelay {
         call.open();
     }
 
-    /** Fails unless a leader responds. One of an older version shows only that it is there: its report is empty. */
+    /** Fails unless a leader responds.  */
     public CompletableFuture<Report> ask() {
-        return call.ask(name).thenApply(Report::decode)
-                .exceptionallyCompose(_ -> older.state().thenApply(_ -> Report.EMPTY));
+        return call.ask(name).thenApply(Report::decode);
     }
 
     /** Fails unless that member leads and has committed an entry of its term. */

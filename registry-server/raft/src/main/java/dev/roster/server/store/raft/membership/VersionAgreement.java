@@ -4,32 +4,34 @@ import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.StoreException.DataVersionUnknownException;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.raft.MemberVersion;
 import dev.roster.server.store.raft.transport.PeerCalls;
+import dev.roster.server.store.raft.transport.PeerStatus.Role;
 import dev.roster.server.store.state.StateMachine;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the other members for the data versions that they support, and raises the agreed version when data of a newer
- * one is to be written. Every member, learners included, must respond in the same round, since an unreachable one may
- * return without an upgrade. A member that does not respond is assumed to support only the first version.
- * Read replicas have no say: {@code VersionGuard} stops one that is too old.
+ * Polls the other members for the data versions that they support, and raises the agreed version. A member that
+ * responds must support it. One that does not may be left out, and {@code VersionGuard} stops it if it returns without an
+ * upgrade. A majority must still respond: otherwise a slow network could make one upgraded member stop all others.
+ * Read replicas have no say.
  */
 public final class VersionAgreement {
 
@@ -43,7 +45,7 @@ public final class VersionAgreement {
     private final PeerCalls peers;
     private final MemberVersion own;
     private final Supplier<Set<String>> others;
-    private final Predicate<String> isReplica;
+    private final Function<String, Role> roles;
     private final Supplier<CompletableFuture<Void>> barrier;
     private final Function<Command, CompletableFuture<?>> propose;
     private final LongSupplier nanoTime;
@@ -60,14 +62,14 @@ public final class VersionAgreement {
      * @param propose appends a command to the log
      */
     public VersionAgreement(PeerCalls peers, MemberVersion own, Supplier<Set<String>> others,
-            Predicate<String> isReplica,
+            Function<String, Role> roles,
             StateMachine replica,
             Supplier<CompletableFuture<Void>> barrier, Function<Command, CompletableFuture<?>> propose,
             LongSupplier nanoTime, MeterRegistry meters) {
         this.peers = peers;
         this.own = own;
         this.others = others;
-        this.isReplica = isReplica;
+        this.roles = roles;
         this.barrier = barrier;
         this.propose = propose;
         this.nanoTime = nanoTime;
@@ -102,48 +104,50 @@ public final class VersionAgreement {
         });
     }
 
-    /** Makes all members agree on a version; see {@link dev.roster.server.store.Store#agreeOn}. Thread-safe. */
-    public CompletableFuture<Void> agreeOn(DataVersion version) {
+    /** Makes the members agree on a version; see {@link dev.roster.server.store.Store#agreeOn}. Thread-safe. */
+    public CompletableFuture<Void> agreeOn(DataVersion version, boolean withoutSilent) {
         // This member's list may be old: one barrier before the others are asked, one after they have responded.
-        return barrier.get().thenCompose(_ -> askAllAndRaise(version));
+        return barrier.get().thenCompose(_ -> askAllAndRaise(version, withoutSilent));
     }
 
-    private CompletableFuture<Void> askAllAndRaise(DataVersion version) {
-        Map<String, CompletableFuture<DataVersion>> answers = new TreeMap<>();
-        others.get().stream().filter(isReplica.negate()).forEach(member -> answers.put(member, ask(member)));
+    private CompletableFuture<Void> askAllAndRaise(DataVersion version, boolean withoutSilent) {
+        Map<String, CompletableFuture<Optional<MemberVersion>>> answers = new TreeMap<>();
+        asked().forEach(member -> answers.put(member, note(member, peers.ask(member, SUBJECT, new byte[0], TIMEOUT))));
         CompletableFuture<Void> answered = CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new));
         return answered.thenCompose(_ -> barrier.get()).thenCompose(_ -> {
-            Set<String> unknowing = new TreeSet<>(others.get());
-            unknowing.removeIf(isReplica);
-            // A member that was added meanwhile has not been asked.
-            answers.forEach((member, knows) -> {
-                if (!version.isAfter(knows.join())) {
-                    unknowing.remove(member);
-                }
-            });
-            if (!unknowing.isEmpty()) {
-                return CompletableFuture
-                        .failedFuture(new DataVersionUnknownException(version, List.copyOf(unknowing)));
+            List<String> older = answers.entrySet().stream().filter(answer -> answer.getValue().join()
+                    .filter(says -> version.isAfter(says.knows())).isPresent()).map(Map.Entry::getKey).toList();
+            if (!older.isEmpty()) {
+                return CompletableFuture.failedFuture(new DataVersionUnknownException(version, older));
             }
-            LOG.info(
-                    "All members support data version {} and agree on it: older versions can no longer join",
-                    version);
+            List<String> silent = answers.entrySet().stream().filter(answer -> answer.getValue().join().isEmpty())
+                    .map(Map.Entry::getKey).toList();
+            // A member that was added meanwhile has not been asked.
+            if (!asked().equals(answers.keySet())
+                    || !(silent.isEmpty() || (withoutSilent && 2 * voters(silent) <= voters(answers.keySet())))) {
+                return CompletableFuture.failedFuture(new StoreUnavailableException(INTERVAL));
+            }
+            LOG.info("The members agree on data version {}: older versions can no longer join", version);
             return propose.apply(new RaiseDataVersion(version)).thenAccept(_ -> {});
         });
     }
 
-    private CompletableFuture<DataVersion> ask(String member) {
-        return note(member, peers.ask(member, SUBJECT, new byte[0], TIMEOUT));
+    private Set<String> asked() {
+        return others.get().stream().filter(member -> roles.apply(member) != Role.REPLICA).collect(Collectors.toSet());
     }
 
-    private CompletableFuture<DataVersion> note(String member, CompletableFuture<byte[]> response) {
+    private long voters(Collection<String> members) {
+        return members.stream().filter(member -> roles.apply(member) == Role.VOTER).count();
+    }
+
+    private CompletableFuture<Optional<MemberVersion>> note(String member, CompletableFuture<byte[]> response) {
         return response.thenApply(MemberVersion::of).handle((says, error) -> {
             if (error != null) {
                 told.remove(member);
-                return DataVersion.FIRST;
+                return Optional.empty();
             }
             told.put(member, says);
-            return says.knows();
+            return Optional.of(says);
         });
     }
 }

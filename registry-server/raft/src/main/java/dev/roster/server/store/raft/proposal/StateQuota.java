@@ -8,7 +8,6 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.Command.RevokeLeases;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.UpdateKey;
@@ -21,11 +20,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The limit that keeps the state from outgrowing the heap or, before data version 6, the 2 GiB of a snapshot.
+ * The limit that keeps the state from outgrowing the heap.
  * Values count even if they are read from a file, since those written after the last snapshot are in the heap.
  *
  * <p>This is the last guard: it rejects new data only at the end of a reserve beyond the limit. Who may use that reserve is
@@ -34,12 +32,6 @@ import java.util.stream.Stream;
  * <p>The size is that of the locally applied state, excluding queued commands. Thread-safe.
  */
 public final class StateQuota {
-
-    /**
-     * Largest limit before data version 6. What is left of 2 GiB is for the reserve, for history (128 MiB), for cached
-     * batch outcomes (64 MiB), and for the commands that wait in the queues of members (64 MiB each).
-     */
-    static final long MAX_INLINE_BYTES = 1536L << 20;
 
     /** Largest limit: the manifest of such a state still fits into one message. */
     public static final long MAX_BYTES = 512L << 30;
@@ -64,7 +56,6 @@ public final class StateQuota {
 
     private final LongSupplier stateBytes;
     private final List<LongSupplier> copies = new CopyOnWriteArrayList<>();
-    private final Supplier<DataVersion> dataVersion;
     private final long configured;
 
     /**
@@ -73,12 +64,11 @@ public final class StateQuota {
      * @param stateBytes what keys, values and leases take now
      * @param limit bytes that they may take, {@link #MIN_BYTES} to {@link #MAX_BYTES}
      */
-    public StateQuota(LongSupplier stateBytes, Supplier<DataVersion> dataVersion, long limit, MeterRegistry meters) {
+    public StateQuota(LongSupplier stateBytes, long limit, MeterRegistry meters) {
         if (limit < MIN_BYTES || limit > MAX_BYTES) {
             throw new InvalidCommandException("limit", limit, MIN_BYTES + " to " + MAX_BYTES + " bytes");
         }
         this.stateBytes = stateBytes;
-        this.dataVersion = dataVersion;
         this.configured = limit;
         Gauge.builder("roster.store.state.size", this, StateQuota::size).baseUnit("bytes")
                 .description("Memory used by keys, values and leases, with their decoded copies").register(meters);
@@ -107,7 +97,7 @@ public final class StateQuota {
     }
 
     public long limit() {
-        return DataVersion.SCALE.isAfter(dataVersion.get()) ? Math.min(configured, MAX_INLINE_BYTES) : configured;
+        return configured;
     }
 
     /** Returns where the reserve beyond the limit ends. */

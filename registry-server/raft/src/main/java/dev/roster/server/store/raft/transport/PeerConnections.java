@@ -12,7 +12,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -107,18 +106,6 @@ final class PeerConnections {
         return new ConnectException(to + " can't be reached: " + reason);
     }
 
-    /**
-     * Admits a connection to a member of an earlier release, which does not report its identity, unless that process
-     * already stands for another member: its votes and acknowledgements would count twice.
-     */
-    private synchronized boolean admitUnidentified(Connection candidate) {
-        Set<String> expected = verifier.expectedAt(candidate.dialed);
-        List<Connection> rivals = verified.stream().filter(other -> other.endpoint.equals(candidate.endpoint)
-                && !verifier.expectedAt(other.dialed).equals(expected)).toList();
-        rivals.forEach(rival -> rival.contested = true);
-        return rivals.isEmpty() && verified.add(candidate);
-    }
-
     private final class Connection extends ChannelInboundHandlerAdapter {
 
         private final Address dialed;
@@ -126,7 +113,6 @@ final class PeerConnections {
         private final CompletableFuture<Channel> usable;
         private volatile int silentProbes;
         private volatile boolean missedProbe;
-        private volatile boolean contested;
         /** Whether a response has arrived since the last tick, on any connection to the peer. */
         private volatile boolean peerResponded;
         private boolean awaitsProbe;
@@ -219,7 +205,8 @@ final class PeerConnections {
             awaitsProbe = false;
             switch (reply.status()) {
                 case OK -> identified(context, MemberIdentity.decode(reply.payload()));
-                case ERROR_NO_HANDLER -> unidentified(context);
+                case ERROR_NO_HANDLER -> close(context, "it runs release 0.1.0, from which there is no rolling upgrade."
+                        + " Stop all members, and start this release on the same data");
                 default -> close(context, "it does not understand this member's identity");
             }
         }
@@ -232,25 +219,6 @@ final class PeerConnections {
             } else if (verified.add(this)) {
                 release(context);
             }
-        }
-
-        private void unidentified(ChannelHandlerContext context) {
-            if (verified.contains(this)) {
-                followName(context);
-            } else if (admitUnidentified(this)) {
-                release(context);
-            } else {
-                close(context, "another member answers at " + endpoint.getAddress().getHostAddress());
-            }
-        }
-
-        /** A member of an earlier release is identified only by DNS. A DNS outage alone is no reason to disconnect. */
-        private void followName(ChannelHandlerContext context) {
-            var _ = names.resolve(dialed.host()).thenAcceptAsync(addresses -> {
-                if (addresses.isEmpty() ? contested : !addresses.contains(endpoint.getAddress())) {
-                    close(context, "its name no longer resolves to " + endpoint.getAddress().getHostAddress());
-                }
-            }, context.executor());
         }
 
         private void release(ChannelHandlerContext context) {

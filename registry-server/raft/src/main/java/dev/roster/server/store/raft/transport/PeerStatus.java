@@ -38,7 +38,7 @@ public record PeerStatus(boolean hasData, UUID proposal, @Nullable UUID cluster,
     private static final int BYTES = 2 + 4 * Long.BYTES + Long.BYTES + 1;
     private static final UUID NONE = new UUID(0, 0);
 
-    byte[] encode() {
+    public byte[] encode() {
         UUID joined = cluster == null ? NONE : cluster;
         return ByteBuffer.allocate(BYTES).put(VERSION).put((byte) (hasData ? 1 : 0))
                 .putLong(proposal.getMostSignificantBits()).putLong(proposal.getLeastSignificantBits())

@@ -61,7 +61,7 @@ public final class PeerVerifier {
     }
 
     /** Returns the ids of the members whose messages are sent to an address. */
-    Set<String> expectedAt(Address address) {
+    private Set<String> expectedAt(Address address) {
         Set<String> advertising = known.get().stream().filter(member -> member.address().equals(address))
                 .map(member -> member.id().id()).collect(Collectors.toSet());
         return advertising.isEmpty()

@@ -111,7 +111,7 @@ class DiskErrorSweepTest {
     private static boolean run(Path directory, boolean stateFiles, Procedure procedure, int point, List<String> seen) {
         List<String> trace = SimulatedCluster.run(directory, 1, cluster -> {
             if (stateFiles) {
-                cluster.allowReplicas();
+                cluster.agreeOnNewestVersion();
             }
             String member = cluster.followers().getFirst();
             String other = cluster.leader();

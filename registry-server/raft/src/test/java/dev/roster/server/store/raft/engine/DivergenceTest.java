@@ -34,7 +34,7 @@ class DivergenceTest {
     void aChangedValueStopsThatMemberWhateverItsRole(@TempDir Path directory) {
         for (String role : List.of("follower", "leader", "replica")) {
             run(directory, cluster -> {
-                cluster.allowReplicas();
+                cluster.agreeOnNewestVersion();
                 cluster.start("r1");
                 cluster.put("r1", "setting", "right");
                 cluster.loop.run(ofSeconds(1));
@@ -146,7 +146,7 @@ class DivergenceTest {
     @Test
     void aRestoredMajorityThatRepeatsAnElectionDoesNotReplaceNewerData(@TempDir Path directory) {
         run(directory, cluster -> {
-            cluster.allowReplicas();
+            cluster.agreeOnNewestVersion();
             String newest = cluster.leader();
             List<String> restored = cluster.followers();
             cluster.put(newest, "setting", "monday");
@@ -180,7 +180,7 @@ class DivergenceTest {
         for (boolean pulled : List.of(false, true)) {
             run(directory, cluster -> {
                 if (pulled) {
-                    cluster.allowReplicas();
+                    cluster.agreeOnNewestVersion();
                 }
                 String newest = cluster.leader();
                 String restored = cluster.followers().getFirst();

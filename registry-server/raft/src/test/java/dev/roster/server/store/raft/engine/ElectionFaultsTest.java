@@ -15,6 +15,7 @@ import dev.roster.server.store.raft.consensus.GuardedProtocol;
 import dev.roster.server.store.raft.simulation.Simulated;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.protocol.AppendRequest;
+import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -118,7 +119,8 @@ class ElectionFaultsTest {
             raft.getThreadContext().execute(() -> raft.setTerm(heartbeat.term() + 1));
 
             for (int i = 0; i < 15; i++) {
-                ((GuardedProtocol) old.getProtocol()).announce(raft.localMemberId(), heartbeat);
+                ((RaftServerProtocol) new PrivateField(GuardedProtocol.class, "wire").get(old.getProtocol()))
+                        .append(raft.localMemberId(), heartbeat);
                 cluster.loop.run(ofMillis(200));
             }
 

@@ -70,7 +70,7 @@ class LargeSnapshotIT {
 
     private void fill(LocalGroup group) {
         try (AtomixReplicator member = group.start("m1")) {
-            member.agreeOn(DataVersion.SCALE).join();
+            member.agreeOn(DataVersion.NEWEST, false).join();
             for (int i = 0; i < DOCUMENTS; i++) {
                 member.propose(Txn.of(new PutKey(key(i), document(key(i))))).join();
             }

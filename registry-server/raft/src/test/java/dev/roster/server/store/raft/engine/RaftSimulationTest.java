@@ -120,7 +120,7 @@ class RaftSimulationTest {
             faults.next();
             if (i >= finalizedAt) {
                 cluster.currentLeader()
-                        .ifPresent(leader -> cluster.member(leader).replicator().agreeOn(DataVersion.SCALE));
+                        .ifPresent(leader -> cluster.member(leader).replicator().agreeOn(DataVersion.NEWEST, false));
             }
         }
         faults.end();

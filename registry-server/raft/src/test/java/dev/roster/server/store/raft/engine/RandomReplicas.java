@@ -19,7 +19,7 @@ final class RandomReplicas {
         this.random = cluster.loop.random();
         this.names = SimulatedCluster.REPLICAS.subList(0, count);
         if (count > 0) {
-            cluster.allowReplicas();
+            cluster.agreeOnNewestVersion();
         }
     }
 

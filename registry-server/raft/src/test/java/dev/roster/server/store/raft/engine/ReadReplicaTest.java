@@ -28,7 +28,7 @@ class ReadReplicaTest {
 
     private static void withReplica(Path directory, Consumer<SimulatedCluster> scenario) {
         SimulatedCluster.run(directory, 1, cluster -> {
-            cluster.allowReplicas();
+            cluster.agreeOnNewestVersion();
             cluster.start("r1");
             cluster.put("r1", "first", "r1");
             cluster.loop.run(Duration.ofSeconds(3));
@@ -76,18 +76,6 @@ class ReadReplicaTest {
     }
 
     @Test
-    void waitsForTheDataVersion(@TempDir Path directory) {
-        SimulatedCluster.run(directory, 1, cluster -> {
-            cluster.start("r1");
-            cluster.loop.run(Duration.ofSeconds(10));
-            assertThat(cluster.invariants.listed()).isEqualTo(VOTERS);
-
-            cluster.allowReplicas();
-            cluster.await("the replica", at(cluster, "r1")::hasCaughtUp);
-        });
-    }
-
-    @Test
     void leavesWhenItStopsAndReturnsWithItsData(@TempDir Path directory) {
         withReplica(directory, cluster -> {
             cluster.stop("r1");
@@ -105,7 +93,7 @@ class ReadReplicaTest {
             cluster.network.partition(List.of("r1"));
             cluster.loop.run(Duration.ofSeconds(4));
             assertThat(at(cluster, "r1").leader()).isEmpty();
-            assertThat(cluster.succeeds(at(cluster, "m1").agreeOn(DataVersion.NEWEST))).isTrue();
+            assertThat(cluster.succeeds(at(cluster, "m1").agreeOn(DataVersion.NEWEST, false))).isTrue();
             cluster.compactLeadersLog();
             cluster.await("it to be left out", () -> !at(cluster, "m1").peers().contains("r1"));
             assertThat(cluster.invariants.listed()).contains("r1");
@@ -168,7 +156,7 @@ class ReadReplicaTest {
     @Test
     void delaysNoWriteWhenItJoinsVanishesOrIsDropped(@TempDir Path directory) {
         SimulatedCluster.run(directory, 1, cluster -> {
-            cluster.allowReplicas();
+            cluster.agreeOnNewestVersion();
             cluster.compactLeadersLog();
             cluster.network.delay(message -> Duration.ofMillis(message.concerns("r1") ? 150 : 0));
             cluster.start("r1");
@@ -246,7 +234,7 @@ class ReadReplicaTest {
     @Test
     void rejectsTheDataAndTheNameOfAVoter(@TempDir Path directory) {
         SimulatedCluster.run(directory, 1, cluster -> {
-            cluster.allowReplicas();
+            cluster.agreeOnNewestVersion();
             cluster.kill("m3");
             RaftConfig config = cluster.configOf("m3", VOTERS, false).asReplica();
             assertThatThrownBy(() -> cluster.start("m3", config)).hasMessageContaining("has the data of a voter");

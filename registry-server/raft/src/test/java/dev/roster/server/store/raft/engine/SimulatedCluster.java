@@ -129,9 +129,9 @@ final class SimulatedCluster {
                 joinsByItself, REPLICAS.contains(name));
     }
 
-    /** Agrees on the data version that read replicas need. */
-    void allowReplicas() {
-        retry("the data version", () -> member(leader()).replicator().agreeOn(DataVersion.SCALE));
+    /** Agrees on the data version of a new cluster, with which snapshots have state files. */
+    void agreeOnNewestVersion() {
+        retry("the data version", () -> member(leader()).replicator().agreeOn(DataVersion.NEWEST, false));
     }
 
     /** Starts a member on a disk that has faults from the first operation on. An injected error may prevent the start. */

@@ -68,7 +68,7 @@ class SnapshotFormatTest {
             assertThat(raft.list()).noneMatch(name -> name.endsWith(".state"));
         }
         try (AtomixReplicator member = group.start("m1")) {
-            member.agreeOn(DataVersion.SCALE).join();
+            member.agreeOn(new DataVersion(6), false).join();
             member.takeSnapshot().join();
             assertThat(member.stateMachine().view().find(KEY).orElseThrow().value().external()).isNotNull();
             // The size decides when the next snapshot is due. If it read as 0, a growing state would cost quadratic time.

@@ -52,7 +52,8 @@ class SnapshotPullTest {
             leader = cluster.leader();
             other = cluster.followers().get(0);
             behind = cluster.followers().get(1);
-            assertThat(cluster.succeeds(cluster.member(leader).replicator().agreeOn(DataVersion.SCALE))).isTrue();
+            assertThat(cluster.succeeds(cluster.member(leader).replicator().agreeOn(DataVersion.NEWEST, false)))
+                    .isTrue();
             cluster.kill(behind);
             compactBoth();
             cluster.network.observe((message, payload) -> {

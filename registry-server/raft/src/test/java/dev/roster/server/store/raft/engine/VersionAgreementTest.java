@@ -59,16 +59,12 @@ class VersionAgreementTest {
         assertThat(refusal("m1")).isEqualTo("data version 2 is not known to m3");
 
         stop("m3");
-        awaitAnswers("m1", "[2, 2, null]");
-        assertThat(refusal("m2")).as("the one that is away may come back as it was")
-                .isEqualTo("data version 2 is not known to m3");
-
         start(group, "m3", LATER);
         awaitAnswers("m1", "[2, 2, 2]");
         assertThat(members.get("m1").stateMachine().dataVersion())
                 .as("as long as nobody needs a later one, older programs can go on with the data")
                 .isEqualTo(DataVersion.FIRST);
-        members.get("m2").agreeOn(LATER).get(30, TimeUnit.SECONDS);
+        members.get("m2").agreeOn(LATER, false).get(30, TimeUnit.SECONDS);
         for (String member : List.of("m1", "m2", "m3")) {
             await(member + " knows that all agree").atMost(PATIENCE)
                     .until(() -> members.get(member).stateMachine().dataVersion().equals(LATER));
@@ -93,15 +89,31 @@ class VersionAgreementTest {
     }
 
     @Test
+    void aMemberThatIsAwayIsLeftOutAndStopsIfItReturnsAsItWas() throws Exception {
+        LocalGroup group = new LocalGroup(directory, 3);
+        start(group, "m1", LATER);
+        start(group, "m2", LATER);
+        start(group, "m3", DataVersion.FIRST);
+        awaitAnswers("m1", "[2, 2, 1]");
+        stop("m3");
+
+        await().atMost(PATIENCE).ignoreExceptions()
+                .untilAsserted(() -> members.get("m1").readBarrier().get(30, TimeUnit.SECONDS));
+        assertThat(members.get("m1").agreeOn(LATER, false)).as("unless all must respond").failsWithin(PATIENCE);
+        await().atMost(PATIENCE).ignoreExceptions()
+                .untilAsserted(() -> members.get("m1").agreeOn(LATER, true).get(30, TimeUnit.SECONDS));
+
+        start(group, "m3", DataVersion.FIRST);
+        await().atMost(PATIENCE).until(() -> !group.fatalities().isEmpty());
+        assertThat(group.fatalities().getFirst()).startsWith("m3: The members have agreed on data version 2");
+    }
+
+    @Test
     void saysMoreThanOlderProgramsAskFor() {
         MemberVersion version = new MemberVersion("1.2.3", LATER);
 
         assertThat(MemberVersion.of(version.toBytes())).isEqualTo(version);
         assertThat(MemberVersion.of(MemberVersion.UNNAMED.toBytes())).isEqualTo(MemberVersion.UNNAMED);
-        assertThat(MemberVersion.of("2\n1.2.3\n".getBytes(UTF_8)))
-                .isEqualTo(new MemberVersion("1.2.3", LATER, false, false));
-        assertThat(MemberVersion.of("2\n1.2.3\none-way\n".getBytes(UTF_8)))
-                .isEqualTo(new MemberVersion("1.2.3", LATER, true, false));
         assertThat(MemberVersion.of("2\n1.2.3\none-way\nnamed-calls\nwhat is to come\n".getBytes(UTF_8)))
                 .isEqualTo(version);
     }
@@ -132,7 +144,8 @@ class VersionAgreementTest {
     private String refusal(String member) throws Exception {
         assertThat(written(member)).isEqualTo("old form");
         return assertThatExceptionOfType(ExecutionException.class)
-                .isThrownBy(() -> members.get(member).agreeOn(LATER).get(30, TimeUnit.SECONDS)).actual().getCause()
+                .isThrownBy(() -> members.get(member).agreeOn(LATER, false).get(30, TimeUnit.SECONDS)).actual()
+                .getCause()
                 .getMessage();
     }
 

@@ -8,7 +8,6 @@ import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;
@@ -36,26 +35,13 @@ class StateQuotaTest {
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private long size;
-    private DataVersion version = DataVersion.FIRST;
-    private final StateQuota quota = new StateQuota(() -> size, () -> version, LIMIT, meters);
+    private final StateQuota quota = new StateQuota(() -> size, LIMIT, meters);
 
     /** The first is the heap of a container with 1 GiB. */
     @ParameterizedTest
     @CsvSource({"614, 179", "100, 16", "300, 22", "1024, 384", "2304, 1024", "8192, 3968"})
     void leavesHalfOfTheHeapForWhatReplacesTheState(long heap, long fitting) {
         assertThat(StateQuota.fitting(heap << 20)).isEqualTo(fitting << 20);
-    }
-
-    @Test
-    void exceedsWhatAtomixCanSnapshotOnlyFromDataVersionSix() {
-        StateQuota large = new StateQuota(() -> 2L << 30, () -> version, 4L << 30, new SimpleMeterRegistry());
-        assertThat(large.limit()).isEqualTo(1536L << 20);
-        assertThat(large.refuses(Txn.of(PUT))).isTrue();
-
-        version = DataVersion.SCALE;
-
-        assertThat(large.limit()).isEqualTo(4L << 30);
-        assertThat(large.refuses(Txn.of(PUT))).isFalse();
     }
 
     @Test
@@ -130,10 +116,10 @@ class StateQuotaTest {
     @Test
     void refusesALimitThatIsTooLargeForSnapshots() {
         assertThatExceptionOfType(InvalidCommandException.class)
-                .isThrownBy(() -> new StateQuota(() -> 0, () -> version, StateQuota.MAX_BYTES + 1,
+                .isThrownBy(() -> new StateQuota(() -> 0, StateQuota.MAX_BYTES + 1,
                         new SimpleMeterRegistry()));
         assertThatExceptionOfType(InvalidCommandException.class)
-                .isThrownBy(() -> new StateQuota(() -> 0, () -> version, StateQuota.MIN_BYTES - 1,
+                .isThrownBy(() -> new StateQuota(() -> 0, StateQuota.MIN_BYTES - 1,
                         new SimpleMeterRegistry()));
     }
 

@@ -1,0 +1,62 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.backup.Backups;
+import dev.roster.server.backup.schedule.StagingDirectory;
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.job.Job;
+import dev.roster.server.lifecycle.HaltOnFatal;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.settings.DataDirectory;
+import dev.roster.server.settings.RosterProperties;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
+import dev.roster.server.store.state.ScratchStore;
+import dev.roster.server.upgrade.MigrationRunner;
+import dev.roster.server.upgrade.StartingVersion;
+import dev.roster.server.upgrade.UpgradeBackup;
+import dev.roster.server.upgrade.UpgradeFinalizer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.function.LongSupplier;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Raising the data version, and migrating the data. */
+@Configuration(proxyBeanMethods = false)
+class UpgradeConfiguration {
+    @Bean
+    StartingVersion startingVersion(Store store) {
+        return new StartingVersion(store, message -> new HaltOnFatal().halt(message));
+    }
+
+    @Bean
+    Job startingVersionJob(StartingVersion version) {
+        return Job.loop("starting-data-version", Duration.ofMillis(500), () -> {
+            version.reach();
+            return false;
+        }).onlyIf(() -> !version.isReached()).shutdown(Job.Shutdown.ABANDON);
+    }
+
+    @Bean
+    UpgradeFinalizer upgradeFinalizer(Store store, ClusterView cluster, Backups backups, AtomixReplicator replicator,
+            DataDirectory data, AuditLog audit, RosterProperties properties, InstantSource clock) {
+        LongSupplier stateBytes = replicator.stateMachine()::bytes;
+        StagingDirectory staging = new StagingDirectory(data.scratch("upgrade"),
+                ScheduledBackupConfiguration.sparedDisk(data, stateBytes), ScratchStore::restore);
+        return new UpgradeFinalizer(store, cluster, new UpgradeBackup(backups, staging, stateBytes, data.path()), audit,
+                properties.cluster().finalizeAfter(), replicator::isRollingBack, clock);
+    }
+
+    @Bean
+    Job finalizeUpgradeJob(UpgradeFinalizer finalizer, Store store) {
+        return Job.every("finalize-upgrade", Duration.ofSeconds(1), finalizer::round)
+                .onlyIf(() -> DataVersion.NEWEST.isAfter(store.dataVersion())).shutdown(Job.Shutdown.ABANDON);
+    }
+
+    @Bean
+    Job migrationsJob(Store store) {
+        return Job.every("migrations", Duration.ofSeconds(1), new MigrationRunner(store)).leaderOnly()
+                .shutdown(Job.Shutdown.ABANDON);
+    }
+}
