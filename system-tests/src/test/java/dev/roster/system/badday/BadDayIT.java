@@ -10,7 +10,6 @@ import dev.roster.api.overview.GlobalOverview;
 import dev.roster.client.ApiCall;
 import dev.roster.system.MemberFaults;
 import dev.roster.system.chart.ChartSettings;
-import dev.roster.system.released.ReleasedServer;
 import dev.roster.system.starter.Application;
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
@@ -115,8 +114,6 @@ class BadDayIT {
         incident.recovered();
 
         shop.signIn();
-        assertThat(cluster.client().cluster().status().finalized())
-                .isEqualTo(ReleasedServer.last().hasNewestDataVersion());
         shop.run("backup", "upgraded.backup");
         shop.run("cluster", "finalize");
         SOON.untilAsserted(() -> assertThat(cluster.client().cluster().status().finalized()).isTrue());

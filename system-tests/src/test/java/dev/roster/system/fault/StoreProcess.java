@@ -96,7 +96,7 @@ final class StoreProcess {
                         Runtime.getRuntime().halt(FATAL_EXIT);
                     });
             if (members.stream().map(MemberAddress::id).anyMatch(StoreProcess::isReplica)) {
-                allowReplicas(replicator);
+                agreeOnNewestVersion(replicator);
             }
             new StoreProcess(replicator).serve(Integer.parseInt(arguments[3]));
         } catch (MemberStartException e) {
@@ -109,9 +109,9 @@ final class StoreProcess {
         return id.startsWith("r");
     }
 
-    private static void allowReplicas(AtomixReplicator replicator) {
+    private static void agreeOnNewestVersion(AtomixReplicator replicator) {
         if (DataVersion.NEWEST.isAfter(replicator.stateMachine().dataVersion())) {
-            var _ = replicator.agreeOn(DataVersion.NEWEST, false).whenCompleteAsync((_, _) -> allowReplicas(replicator),
+            var _ = replicator.agreeOn(DataVersion.NEWEST, false).whenCompleteAsync((_, _) -> agreeOnNewestVersion(replicator),
                     CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
         }
     }

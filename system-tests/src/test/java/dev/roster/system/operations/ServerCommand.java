@@ -25,11 +25,20 @@ public record ServerCommand(int exitCode, String output) {
 
     /** Runs one that may take long. */
     public static ServerCommand run(Path directory, Duration limit, String... arguments) {
+        try {
+            return run(Path.of(jar()), directory, limit, arguments);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Runs a command of another server's jar. */
+    public static ServerCommand run(Path jar, Path directory, Duration limit, String... arguments) {
         Path output = directory.resolve("command-output");
         try {
             List<String> command = new ArrayList<>(
                     List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", jar()));
+                            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", jar.toString()));
             command.addAll(List.of(arguments));
             Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
                     .redirectOutput(output.toFile()).start();

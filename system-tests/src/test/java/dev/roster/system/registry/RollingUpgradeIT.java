@@ -68,7 +68,8 @@ class RollingUpgradeIT {
         System.out.println("roster.upgrade.seed=" + SEED);
         try (RosterCluster cluster = RosterCluster.start(3, builder -> {
             settings.add(builder);
-            builder.property("roster.watch.progress-interval", "1s").serverJar(released);
+            builder.property("roster.watch.progress-interval", "1s").property("roster.cluster.finalize-after", "1h")
+                    .serverJar(released);
         });
                 HttpApi api = new HttpApi(cluster.token());
                 Supervisor supervisor = new Supervisor(cluster, settings, new Random(random.nextLong()));
@@ -88,10 +89,10 @@ class RollingUpgradeIT {
                     upgrade(cluster, supervisor, publishers, RosterProcessBuilder::ownServerJar);
                     assertThat(versions(cluster, api)).containsOnly(DataVersion.NEWEST.toString());
                     assertThat(cluster.client().cluster().status().finalized())
-                            .isEqualTo(release.hasNewestDataVersion());
+                            .isFalse();
                     upgrade(cluster, supervisor, publishers, member -> member.serverJar(released));
                     assertThat(versions(cluster, api)).as("back at %s", release)
-                            .containsOnly(release.dataVersion().toString());
+                            .containsOnly(DataVersion.PREVIOUS.toString());
                 }
                 assertThat(heartbeats.missing()).as("instances that were kept alive and are gone").isZero();
             }

@@ -4,7 +4,6 @@ import dev.roster.api.security.Role;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
-import dev.roster.system.operations.ServerCommand;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,12 +40,6 @@ final class ReleasedData {
         try (RosterClient admin = client(server.address(), Credentials.token(token))) {
             return Objects.requireNonNull(admin.cluster().status().finalized());
         }
-    }
-
-    /** Runs {@code cluster finalize}, with its files in a directory. */
-    static ServerCommand finalizeUpgrade(RosterProcess server, String token, Path directory) throws IOException {
-        return ServerCommand.run(directory, Duration.ofMinutes(2), "cluster", "finalize", "--url=" + server.address(),
-                "--token-file=" + Files.writeString(directory.resolve("token"), token));
     }
 
     static Path unpack(ReleasedServer release, Path directory) throws IOException {

@@ -13,9 +13,11 @@ import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.UserRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
 import dev.roster.client.RosterRejectedException;
+import dev.roster.server.store.DataVersion;
 import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterProcessBuilder;
 import java.io.IOException;
@@ -28,6 +30,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +62,8 @@ class ReleasedDataIT {
     private static final String SAFE = "/namespaces/safe";
     private static final String GRAY_RELEASES = SAFE + "/configs/cart/gray-releases";
     private static final String PASSWORD = "correct horse battery";
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
     private static final JsonMapper JSON = JsonMapper.shared();
 
     /** The servers' HTTP proxy, which forwards nothing. */
@@ -105,11 +111,8 @@ class ReleasedDataIT {
                 assertThat(grayRelease(server, token).path("status").asString()).isEqualTo("running");
             }
             try (RosterClient client = ReleasedData.client(server.address(), Credentials.token(token))) {
-                assertThat(ReleasedData.isFinalized(server, token)).isEqualTo(release.hasNewestDataVersion());
-                if (!release.hasNewestDataVersion()) {
-                    assertThat(ReleasedData.finalizeUpgrade(server, token, directory).output())
-                            .contains("The upgrade is finalized");
-                }
+                assertThat(ReleasedData.isFinalized(server, token)).isFalse();
+                client.api().tell(ApiCall.post("/cluster/finalize").patient(PATIENCE));
                 client.configs().create("after", new PublishRequest(ConfigFormat.TEXT, "by today's server", null));
                 Map<String, JsonNode> finalized = read(release, server.address(), token);
                 server.kill();
@@ -118,6 +121,41 @@ class ReleasedDataIT {
                 assertThat(ReleasedData.isFinalized(server, token)).isTrue();
                 assertThat(StoredState.missing(finalized, read(release, server.address(), token))).isEmpty();
             }
+        }
+    }
+
+    /** Each kill follows the first sign of a step, so it hits that step or the next. */
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("dev.roster.system.released.ReleasedServer#selected")
+    void finalizesTheUpgradeByItselfDespiteAKillAtEachStep(ReleasedServer release) throws Exception {
+        Path data = ReleasedData.unpack(release, directory);
+        Path backup = data.resolve("before-upgrade.backup");
+        Callable<Boolean> finalized = () -> Files.readString(data.resolve("member"))
+                .startsWith("format=" + DataVersion.NEWEST);
+        List<Callable<Boolean>> steps = List.of(
+                () -> Files.readString(data.resolve("member")).startsWith("format=" + DataVersion.PREVIOUS),
+                () -> isWritingABackup(data) || Files.exists(backup), () -> Files.exists(backup), finalized);
+
+        try (RosterProcess server = settings(data).property("roster.cluster.finalize-after", "1s").build()) {
+            for (Callable<Boolean> step : steps) {
+                server.start();
+                await().atMost(PATIENCE).pollInterval(Duration.ofMillis(1)).ignoreExceptions()
+                        .until(() -> step.call() || finalized.call());
+                server.kill();
+            }
+            server.restart();
+
+            String token = ReleasedData.token(server, data);
+            assertThat(ReleasedData.isFinalized(server, token)).isTrue();
+            assertWhole(release, server, token, recorded(release), AUDITED_IN_DATA.get(release));
+            assertThat(backup).isNotEmptyFile();
+        }
+    }
+
+    private static boolean isWritingABackup(Path data) throws IOException {
+        try (Stream<Path> files = Files.walk(data)) {
+            return files.anyMatch(file -> file.getFileName().toString().startsWith(".roster-backup"));
         }
     }
 
@@ -144,7 +182,7 @@ class ReleasedDataIT {
                         .remove(List.of("number", "status", "timeline"));
             }
             assertWhole(release, server, token, expected, AUDITED_IN_BACKUP.get(release));
-            assertThat(ReleasedData.isFinalized(server, token)).isEqualTo(release.hasNewestDataVersion());
+            assertThat(ReleasedData.isFinalized(server, token)).isTrue();
         }
     }
 
@@ -157,6 +195,7 @@ class ReleasedDataIT {
                 .jvmOptions("-Xmx1g", "-Dhttp.proxyHost=127.0.0.1",
                         "-Dhttp.proxyPort=" + deadEnd.getAddress().getPort(),
                         "-Dhttp.nonProxyHosts=")
+                .property("roster.cluster.finalize-after", "1h")
                 .property("roster.check.denied-addresses", "0.0.0.0/0,::/0");
     }
 

@@ -1,6 +1,5 @@
 package dev.roster.system.released;
 
-import dev.roster.server.store.DataVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,21 +24,15 @@ import org.junit.jupiter.api.Assumptions;
 public enum ReleasedServer {
 
     /** The first release that reports 0.1.0. */
-    D517DB3(DataVersion.FIRST),
+    D517DB3,
     /** The second release that reports 0.1.0. */
-    AD65D1C(DataVersion.FEDERATION),
+    AD65D1C,
     /** 0.2.0. */
-    C92B3094(DataVersion.SCALE),
+    C92B3094,
     /** 0.3.0. */
-    B13DCCE4E(DataVersion.REFERENCES);
+    B13DCCE4E;
 
     private static final long LIMIT_MINUTES = 15;
-
-    private final DataVersion dataVersion;
-
-    ReleasedServer(DataVersion dataVersion) {
-        this.dataVersion = dataVersion;
-    }
 
     /** Returns the release that {@code -Droster.released.commit} names, else all of them, the oldest first. */
     public static List<ReleasedServer> selected() {
@@ -55,21 +48,6 @@ public enum ReleasedServer {
     /** Returns the newest release. */
     public static ReleasedServer last() {
         return values()[values().length - 1];
-    }
-
-    /** Returns the newest data version that this release can read. */
-    public DataVersion dataVersion() {
-        return dataVersion;
-    }
-
-    /** Tells whether it has today's data version, so that an upgrade from it leaves nothing to finalize. */
-    public boolean hasNewestDataVersion() {
-        return dataVersion.equals(DataVersion.NEWEST);
-    }
-
-    /** Tells whether its members report data versions in {@code GET /api/v1/cluster}. */
-    public boolean reportsDataVersion() {
-        return dataVersion.isAfter(DataVersion.FIRST);
     }
 
     /** Returns the abbreviated commit, as Git and the names of the samples have it. */

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.test.RosterProcess;
 import java.io.InputStream;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +30,6 @@ class StoredSharedLeasesIT {
                 .property("roster.security.enabled", "false").build()) {
             server.start().awaitReady();
 
-            assertThat(send(server, "GET", "/cluster", "").path("dataVersion").asInt()).isEqualTo(6);
             assertThat(send(server, "GET", "/namespaces/default/services/orders", "").path("instances")
                     .findValuesAsString("id")).containsExactly("a", "b");
             assertThat(send(server, "PUT", "/instance-leases/sample/heartbeat", "{}").path("count").asInt())

@@ -29,7 +29,8 @@ class SsoUpgradeIT {
 
     @TempDir
     private Path folder;
-    private final RosterProcessBuilder settings = RosterProcess.builder().serverJar(RELEASE.jar());
+    private final RosterProcessBuilder settings = RosterProcess.builder().serverJar(RELEASE.jar())
+            .property("roster.cluster.finalize-after", "1h");
     @AutoClose
     private final RosterProcess server = settings.build();
     @AutoClose
