@@ -105,6 +105,7 @@ class FlagApiTest extends ServerTest {
         assertThat(call("POST", item + "/check", document("json", list)).body()).contains("\"publishable\":true");
         assertThat(call("PUT", item, document("json", list.replace("DISABLED", "OFF"))).body())
                 .contains("\"line\":2", "ENABLED or DISABLED");
+        assertThat(call("PUT", item, document("json", list)).statusCode()).isEqualTo(201);
     }
 
     @Test
