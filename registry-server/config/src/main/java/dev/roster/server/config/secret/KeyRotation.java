@@ -202,8 +202,7 @@ public final class KeyRotation {
         if (state.finishedAt() != null) {
             return false;
         }
-        // Finish before entering trailing empty kinds, so older members never see the index of a kind they lack.
-        if (kinds.stream().skip(state.kind()).allMatch(kind -> view.read(kind.range(namespace), 1).keys().isEmpty())) {
+        if (state.kind() >= kinds.size()) {
             finish(view, namespace, stored, state);
             return false;
         }
