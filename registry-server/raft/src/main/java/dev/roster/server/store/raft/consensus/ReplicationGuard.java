@@ -17,14 +17,10 @@ import io.atomix.protocols.raft.roles.RaftRole;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends a leader's requests, and corrects what the leader remembers of a member before Atomix 3.1.12 sees the response.
@@ -46,8 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ReplicationGuard {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicationGuard.class);
-
     /** As the index of the snapshot that a member has, this keeps Atomix from sending any. */
     static final long NEEDS_NO_SNAPSHOT = Long.MAX_VALUE;
 
@@ -62,7 +56,6 @@ final class ReplicationGuard {
     private final DurableRaftContext raft;
     private final RaftServerProtocol wire;
     private final ClusterCommunicationService messages;
-    private final Set<MemberId> reportedAsOld = new HashSet<>();
 
     ReplicationGuard(DurableRaftContext raft, RaftServerProtocol wire, ClusterCommunicationService messages) {
         this.raft = raft;
@@ -159,21 +152,14 @@ final class ReplicationGuard {
             return removed();
         }
         if (raft.snapshots().head() != null) {
-            var offer = new SnapshotOffer(raft, messages, state, () -> sendList(member), () -> reportAsOld(member));
-            return exchange(state, offer::start, response -> reportedAsOld.remove(member), () -> {});
+            var offer = new SnapshotOffer(raft, messages, state, () -> sendList(member));
+            return exchange(state, offer::start, response -> {}, () -> {});
         }
         Supplier<CompletableFuture<InstallResponse>> piece = () -> sendPiece(member, request, ATTEMPTS_FOR_A_PIECE);
         // A snapshot does not hold the list of members, but may stand for entries that have changed it.
         return exchange(state,
                 request.chunkOffset() > 0 ? piece : () -> sendList(member).thenCompose(sent -> piece.get()),
                 response -> {}, () -> {});
-    }
-
-    private void reportAsOld(MemberId member) {
-        if (reportedAsOld.add(member)) {
-            LOG.warn("Member {} cannot catch up: it does not accept snapshots of data version 6 or later."
-                    + " If it runs an older release, upgrade it", member);
-        }
     }
 
     private CompletableFuture<InstallResponse> sendPiece(MemberId member, InstallRequest request, int attempts) {

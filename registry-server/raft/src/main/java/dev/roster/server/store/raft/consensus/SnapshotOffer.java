@@ -2,7 +2,6 @@ package dev.roster.server.store.raft.consensus;
 
 import dev.roster.server.store.raft.snapshot.SnapshotMessages;
 import dev.roster.server.store.raft.snapshot.SnapshotMessages.Offer;
-import dev.roster.server.store.raft.transport.ClusterScope;
 import io.atomix.cluster.MemberId;
 import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
@@ -24,18 +23,16 @@ final class SnapshotOffer {
     private final RaftMemberContext state;
     private final MemberId member;
     private final Supplier<CompletableFuture<ConfigureResponse>> sendList;
-    private final Runnable onUnsupported;
     private final RaftRole leadership;
     private final CompletableFuture<InstallResponse> installed = new CompletableFuture<>();
 
     SnapshotOffer(DurableRaftContext raft, ClusterCommunicationService messages, RaftMemberContext state,
-            Supplier<CompletableFuture<ConfigureResponse>> sendList, Runnable onUnsupported) {
+            Supplier<CompletableFuture<ConfigureResponse>> sendList) {
         this.raft = raft;
         this.messages = messages;
         this.state = state;
         this.member = state.getMember().memberId();
         this.sendList = sendList;
-        this.onUnsupported = onUnsupported;
         this.leadership = raft.getRaftRole();
     }
 
@@ -58,17 +55,12 @@ final class SnapshotOffer {
         long newest = raft.configuration().listFor(member).index() == list ? raft.memberLog().lastIndex() : list - 1;
         Offer offer = new Offer(raft.getTerm(), raft.localMemberId(), raft.memberLog().firstIndex() - 1, newest,
                 Math.max(raft.getCommitIndex(), raft.snapshots().boundary().index()));
-        CompletableFuture<ConfigureResponse> configured = sendList.get();
-        var _ = configured.thenCompose(listed -> listed.status() == RaftResponse.Status.OK
+        var _ = sendList.get().thenCompose(listed -> listed.status() == RaftResponse.Status.OK
                 ? messages.send(SnapshotMessages.OFFER, offer, Offer::encode, SnapshotMessages::decodeProgress, member,
                         SnapshotMessages.TIMEOUT)
                 : CompletableFuture.completedFuture(SnapshotMessages.REJECTED))
                 .whenCompleteAsync((progress, error) -> {
                     if (error != null) {
-                        if (!configured.isCompletedExceptionally()
-                                && error.getCause() instanceof ClusterScope.NoHandlerException) {
-                            onUnsupported.run();
-                        }
                         installed.completeExceptionally(error);
                     } else if (isCurrent()) {
                         onResponse(progress);

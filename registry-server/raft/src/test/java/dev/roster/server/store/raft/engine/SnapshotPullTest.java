@@ -115,24 +115,6 @@ class SnapshotPullTest {
     }
 
     @Test
-    void theLeaderSaysOnceWhyAnOlderReleaseCannotCatchUp(@TempDir Path directory) {
-        run(directory, () -> {
-            cluster.loop.run(ofSeconds(3));
-            assertThat(cluster.loop.trace()).noneMatch(line -> line.contains("cannot catch up"));
-            cluster.erase(behind);
-            cluster.network.observe((message, _) -> {
-                if (message.is("offer")) {
-                    cluster.network.removeHandler(behind, SnapshotMessages.OFFER);
-                }
-            });
-            cluster.start(behind);
-            cluster.loop.run(ofSeconds(10));
-
-            assertThat(cluster.loop.trace()).filteredOn(line -> line.contains(behind + " cannot catch up")).hasSize(1);
-        });
-    }
-
-    @Test
     void anEmptyMemberPullsEachPieceOnceFromAFollower(@TempDir Path directory) {
         run(directory, () -> {
             cluster.erase(behind);
