@@ -27,7 +27,7 @@ public final class BackupWriter {
     /** "RSTK": Roster state, backup. */
     static final int MAGIC = 0x5253544B;
 
-    /** Newest record version. Version 2 adds the {@link DataVersion}, and is only written if that is not the first. */
+    /** The record version. Version 1, which lacks the {@link DataVersion}, is still read. */
     static final int FORMAT = 2;
 
     static final int BEGIN = 1;
@@ -173,14 +173,9 @@ public final class BackupWriter {
 
     private static ChunkWriter begin(DataOutput output, BackupHeader header, DataVersion dataVersion)
             throws IOException {
-        boolean newer = dataVersion.isAfter(DataVersion.FIRST);
-        ChunkWriter chunks = new ChunkWriter(output, MAGIC, newer ? FORMAT : 1);
-        chunks.record(out -> {
-            out.octet(BEGIN).text(header.origin()).number(header.revision().value()).instant(header.time());
-            if (newer) {
-                out.number(dataVersion.number());
-            }
-        });
+        ChunkWriter chunks = new ChunkWriter(output, MAGIC, FORMAT);
+        chunks.record(out -> out.octet(BEGIN).text(header.origin()).number(header.revision().value())
+                .instant(header.time()).number(dataVersion.number()));
         return chunks;
     }
 
