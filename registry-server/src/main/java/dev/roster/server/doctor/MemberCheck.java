@@ -215,10 +215,11 @@ final class MemberCheck {
 
     static Finding versions(ClusterStatus status) {
         List<ClusterStatus.Member> there = status.members().stream().filter(ClusterStatus.Member::reachable).toList();
-        int agreed = Objects.requireNonNullElse(status.dataVersion(), DataVersion.FIRST.number());
+        Integer agreed = status.dataVersion();
         String found = there.stream().map(member -> member.id() + " runs " + program(member))
-                .collect(Collectors.joining(", ")) + "; the cluster writes data version " + agreed;
-        if (agreed > DataVersion.NEWEST.number()) {
+                .collect(Collectors.joining(", "))
+                + (agreed == null ? "" : "; the cluster writes data version " + agreed);
+        if (agreed != null && agreed > DataVersion.NEWEST.number()) {
             return Finding.bad("versions", found, "at most " + DataVersion.NEWEST + ", which this program knows",
                     "This program cannot be a member of that cluster: install the version that its members run.");
         }
@@ -252,7 +253,7 @@ final class MemberCheck {
             }
         } catch (RefusedException e) {
             findings.add(Finding.skipped("store-room", url + " does not report it, with " + e.getMessage(),
-                    "The first servers of 0.1.0 cannot."));
+                    "Look at its log."));
         }
     }
 

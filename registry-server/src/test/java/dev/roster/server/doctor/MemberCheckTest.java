@@ -87,7 +87,7 @@ class MemberCheckTest {
     void warnsOfAnUpgradeThatIsNotFinalized() {
         Finding finding = MemberCheck.versions(new ClusterStatus("one", "a", "a", 1, 1, List.of(A, B), 1, false, null));
 
-        assertThat(finding.line()).startsWith("warning").contains("cluster finalize");
+        assertThat(finding.line()).startsWith("warning").contains("The leader finalizes it");
     }
 
     @Test
@@ -145,7 +145,7 @@ class MemberCheckTest {
     @Test
     void judgesVersionsAndRoom() {
         assertThat(MemberCheck.versions(status("a", 1, A, B, new Member("c", null, true, true))).line())
-                .startsWith("warning").contains("c runs one of the first servers", "Finish the upgrade");
+                .startsWith("warning").contains("c runs an unknown version", "Finish the upgrade");
         assertThat(MemberCheck.versions(status("a", 99, A)).level()).isEqualTo(Level.BAD);
 
         assertThat(MemberCheck.room(new MemberUsage("a", 0L, 1, 1, 1 << 20, true, 90, 100, 0, 1, null, null), false))
