@@ -257,7 +257,7 @@ final class MemberCheck {
         }
     }
 
-    /** Null for a member that is too old to tell. */
+    /** Null if the member rejects the request. */
     private @Nullable ClusterSpace space(URI url) throws IOException {
         try {
             return read(get(url, STATUS + "/space"), ClusterSpace.class);

@@ -70,7 +70,7 @@ public final class EngineMembers implements Members {
             refusal = new String(Outcome.await(engine.askPeer(member, GracefulLeave.SUBJECT, new byte[0], LEAVING)),
                     StandardCharsets.UTF_8);
         } catch (StoreUnavailableException e) {
-            log.debug("{} did not leave by itself: it is of an older version, or has died", member, e);
+            log.debug("{} did not leave by itself: it is unreachable, or has died", member, e);
             try {
                 make(member, MembershipChange.Remove::new);
             } catch (MemberChangeRefusedException refused) {

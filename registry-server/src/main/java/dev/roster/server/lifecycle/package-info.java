@@ -4,8 +4,8 @@
  * <h2>Scaling with the Helm chart</h2>
  *
  * <p>Kubernetes stops surplus pods at once, and a release need not have an admin password. So before scaling down, a
- * job runs {@code shrink} on the member port with the members' certificate. That needs no new credential, and release
- * d517db3 understands it. It starts only if all remaining members are reachable voters.
+ * job runs {@code shrink} on the member port with the members' certificate. That needs no new credential. It starts only
+ * if all remaining members are reachable voters.
  *
  * <p>New members join by themselves, and are ready only once they vote. Kubernetes would never restart a single server
  * for pods that wait for it, so with {@code roster.cluster.joins-by-itself} its member port is open from the start.

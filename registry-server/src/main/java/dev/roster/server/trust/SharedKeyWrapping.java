@@ -35,7 +35,7 @@ public final class SharedKeyWrapping implements KeyWrapping {
     /** Id of the master key that the voters have accepted since the last check: a rotation wraps many data keys. */
     private volatile String accepted = "";
 
-    /** What the voters say about a key. One that is unreachable, or too old to know the request, is in neither list. */
+    /** What the voters say about a key. One that is unreachable is in neither list. */
     record Poll(int voters, List<String> having, List<String> lacking) {
 
         boolean majorityHasIt() {

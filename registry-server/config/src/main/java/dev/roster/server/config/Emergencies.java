@@ -37,9 +37,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Emergency publications: versions that bypassed a required review and await one by another user. Thread-safe; a review
  * blocks on the store.
- *
- * <p>They use separate keys that older versions ignore. So they need no cluster version agreement, which unreachable
- * members would block exactly when there is an emergency.
  */
 public final class Emergencies {
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The flags of a Git-backed namespace that are disabled although the repository enables them. Each stays until the repository
- * agrees, or a user enables the flag. Stored as one key in format 1, which earlier releases ignore.
+ * agrees, or a user enables the flag. Stored as one key in format 1.
  */
 public record GitOverrides(NamespaceName namespace, List<Disabled> flags) {
 

@@ -152,7 +152,7 @@ public final class KeptFlags implements BackupAmendment {
                 .filter(now -> now.entry().version() > noted && states(now).getOrDefault(flag, false)).isEmpty();
     }
 
-    /** The time counts too, because 0.2.0 uses version numbers again after a restore. */
+    /** The time counts too, because a restore by 0.2.0 left version numbers to be used again. */
     private static boolean isReplaced(Release then, ConfigView now) {
         return now.findLast(then.item()).filter(last -> last.version() > then.entry().version()
                 || last.publishedAt().isAfter(then.entry().publishedAt())).isPresent();

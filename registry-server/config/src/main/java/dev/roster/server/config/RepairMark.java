@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Marks an item's last repair, because an undo that merges and a kill switch are stored as plain publications. Only a
  * namespace with automatic undo needs that. The key is {@code config/repairs/<namespace>/<item>}, and it is written in
- * the repair's transaction. Older members never read it.
+ * the repair's transaction.
  */
 public final class RepairMark {
     private static final int FORMAT = 1;

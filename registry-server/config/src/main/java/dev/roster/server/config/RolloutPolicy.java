@@ -15,8 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the changes of a namespace are rolled out. It is stored in {@code config/rollout-policy/<namespace>}, which older
- * members never read.
+ * How the changes of a namespace are rolled out. It is stored in {@code config/rollout-policy/<namespace>}.
  *
  * @param automaticUndo whether a publication is undone if the requests of its application fail right after it
  * @param minRequests how many requests the new version of a gray release must serve in each step

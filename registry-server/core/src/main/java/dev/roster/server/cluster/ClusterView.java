@@ -92,8 +92,7 @@ public interface ClusterView {
      * @param voter whether it has a vote; a learner has none
      * @param reachable whether this member hears from it; true for itself
      * @param version its server version, null if not reported
-     * @param dataVersion the newest data version that it supports, null if not reported: it is unreachable or runs the
-     *     first release
+     * @param dataVersion the newest data version that it supports, null if it is unreachable
      * @param stalled whether it has been behind, cut off or blocked for 10 s, or has diverged
      * @param replica whether it is a read replica, which never gets a vote
      * @param divergence how its data differs from the majority's, or null

@@ -21,7 +21,7 @@ public final class OtherVoters {
         QUORUM,
         /** So many do not that the rest is no majority. */
         NO_QUORUM,
-        /** Too many are unreachable, or too old to know the request. */
+        /** Too many are unreachable. */
         UNKNOWN
     }
 

@@ -64,7 +64,7 @@ public final class UsageSurvey {
      * @param streams open streams of changes
      * @param diskFreeBytes free space on the disk of its log
      * @param diskFull whether it rejects new data for lack of disk space
-     * @param missingMasterKeys ids of those that stored secrets need and it lacks; null if it is too old to report them
+     * @param missingMasterKeys ids of those that stored secrets need and it lacks; null if not reported
      * @param keyServiceFailure why a key management service fails for one of them, or null
      */
     public record Usage(long revision, Level heap, Level state, Level streams, long diskFreeBytes, boolean diskFull,

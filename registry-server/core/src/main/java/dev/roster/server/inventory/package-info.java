@@ -24,9 +24,6 @@
  *     all namespaces.
  * </ul>
  *
- * <p>Rolling upgrade. An older member rejects the report with 404; the agent logs that once and keeps trying. An older
- * agent sends none.
- *
  * <p>Rejected alternatives: Reports in the store would survive a restart, but cost a write for each agent twice a
  * minute, and come back from a backup as if they were current.
  *

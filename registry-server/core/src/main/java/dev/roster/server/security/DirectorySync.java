@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the tokens of directory users follow the directory, and with them console sessions and streams. It changes the
- * tokens themselves, so members of earlier releases follow too. The leader runs it, on one thread.
+ * Makes the tokens of directory users follow the directory, and with them console sessions and streams. The leader runs
+ * it, on one thread.
  */
 public final class DirectorySync {
 

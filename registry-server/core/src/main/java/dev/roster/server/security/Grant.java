@@ -23,7 +23,7 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.:_-]{0,127}\\*?");
     private static final Pattern TEXT = Pattern.compile("(\\S+)(?: ([a-z]+)(?:/(\\S+))?)?");
 
-    /** No item can have such a name, so earlier releases read these two grants and give nothing by them. */
+    /** These two grants are stored as grants on names that no item can have. */
     private static final String OWNER = "owner:";
     private static final String ON_CALL = "on-call:";
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Decides which accounts count as one person. Stored in format 1, which earlier releases ignore. Immutable. */
+/** Decides which accounts count as one person. Stored in format 1. Immutable. */
 public final class SamePersonRule {
 
     /** Limit (Security): Accounts that the same-person rule lists. */

@@ -11,7 +11,7 @@ import dev.roster.server.store.ValueWriter;
 import java.util.List;
 import java.util.Optional;
 
-/** The keys and records of external accounts, in format 1. Earlier releases ignore them. */
+/** The keys and records of external accounts, in format 1. */
 final class StoredAccounts {
 
     static final String NAMES = "security/account-name/";

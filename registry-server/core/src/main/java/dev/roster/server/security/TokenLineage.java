@@ -14,8 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records which token issued which, so that revocation cascades. Kept in separate keys, so that token records stay
- * readable by older members.
+ * Records which token issued which, so that revocation cascades. Kept in separate keys.
  *
  * @param user the owner of all tokens in the lineage
  */

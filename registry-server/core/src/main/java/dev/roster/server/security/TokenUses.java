@@ -36,8 +36,7 @@ import org.slf4j.LoggerFactory;
  * or over-privileged.
  *
  * <p>Members keep usage in memory and store it only when something is new, or hourly, because a heartbeat must not cost
- * a write. Usage lost in a crash is learned again. It needs only the first {@link DataVersion}: older members ignore
- * these keys, and no rights depend on them.
+ * a write. Usage lost in a crash is learned again. No rights depend on these keys.
  *
  * <p>{@link #note} is thread-safe; call {@link #store} from one thread.
  */

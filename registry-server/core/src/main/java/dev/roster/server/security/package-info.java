@@ -24,7 +24,7 @@
  *
  * <p>Change sets, tokens, locks and the audit log store caller names. Instead of adding a provider's id to each of
  * these formats, a name is bound to the first {@link dev.roster.server.security.Account} that uses it, and a later
- * holder gets a suffix. So earlier releases read all records, and the audit log never has one name for two people.
+ * holder gets a suffix. So the audit log never has one name for two people.
  *
  * <h2>Grants</h2>
  *
@@ -36,17 +36,14 @@
  * <li>Every change of rights writes one key, which invalidates cached rights and notifies streams.
  * <li>Lists omit what is denied, and everything else fails, because partial configuration would look complete.
  * <li>The role admin always covers a whole namespace.
- * <li>The first grant raises the data version, so a downgrade stays possible until then.
  * </ul>
  *
  * <p>A policy language would make it hard to tell who may do what. Roles built from single operations would change with
  * every release.
  *
  * <p>The kind {@code all} exists only in requests, and needs a name. It is stored as four grants, on {@code services},
- * {@code items}, {@code keys} and {@code kv}, which older members can read. It does not cover kinds that a later
- * release adds, so rights never grow by an upgrade. Names match literally: {@code orders-*} covers the key
- * {@code orders-eu/db}, but not {@code /orders-eu/db}. Older members reject {@code all}, so the Java client, console
- * and CLI expand it first. A new kind of record was rejected because older members would not delete it on revocation.
+ * {@code items}, {@code keys} and {@code kv}. It does not cover kinds that a later release adds, so rights never grow by
+ * an upgrade. Names match literally: {@code orders-*} covers the key {@code orders-eu/db}, but not {@code /orders-eu/db}.
  */
 @NullMarked
 package dev.roster.server.security;

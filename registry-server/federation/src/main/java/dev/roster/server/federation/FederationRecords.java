@@ -123,8 +123,8 @@ final class FederationRecords {
     }
 
     /**
-     * Returns the long tags and metadata of a copy, null if it has none. A leader of an older version changes only the
-     * copy, so the record names the one that it belongs to by a digest.
+     * Returns the long tags and metadata of a copy, null if it has none. The record names the copy that it belongs to by
+     * a digest, since earlier releases changed only the copy.
      */
     static @Nullable Value declared(@Nullable InstanceOffer offer, @Nullable Value copy) {
         if (offer == null || copy == null || (offer.allTags() == null && offer.longMetadata() == null)) {

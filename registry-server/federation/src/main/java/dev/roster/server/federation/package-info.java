@@ -3,13 +3,12 @@
  * {@code ChangeExport} serves changes, {@code Link} fetches and stores copies; {@code Failover} turns these into
  * instances, and {@code Promotion} into change sets. {@code LinkWatch} tracks link state. Only the leader writes.
  *
- * <p>Keys below {@code federation/}, all of data version 5; namespaces are named as they are here:
+ * <p>Keys below {@code federation/}; namespaces are named as they are here:
  *
  * <ul>
  *   <li>{@code from/<data center>/position}: the replication position. Every write of copies compares and writes it;
  *   <li>{@code from/<data center>/instance/<namespace>/<service>!<id>}: the copy of a healthy instance;
- *   <li>{@code from/<data center>/declared/<namespace>/<service>!<id>}: its long tags and metadata, if it has any.
- *       Older members do not read these keys;
+ *   <li>{@code from/<data center>/declared/<namespace>/<service>!<id>}: its long tags and metadata, if it has any;
  *   <li>{@code from/<data center>/item/<namespace>/<name>}: the copy of an item, with its secrets masked;
  *   <li>{@code from/<data center>/arrival/<namespace>/<name>}: the copy has changed or gone, and awaits a decision;
  *   <li>{@code failover/<namespace>/<service>}: the service has failover instances, from which data center and since
@@ -41,8 +40,7 @@
  *     waited. Only lengths of time cross the link.
  * <li>Bounds. Copies have a size limit for each data center. A page without changes is not stored, unless the position
  *     is 10,000 revisions ahead.
- * <li>Both sides opt in. A cluster names its followers and their users. It stores since when a link is broken, so
- *     either setting asks for data version 5.
+ * <li>Both sides opt in. A cluster names its followers and their users.
  * </ul>
  *
  * <p>Rejected alternatives: The watch stream names services one by one, and its writer learns of a dead link only when

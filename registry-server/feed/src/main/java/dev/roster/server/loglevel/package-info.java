@@ -10,7 +10,7 @@
  *     any version removes it. Leases can be extended, so readers also skip levels past their end
  * <li>support: the instance's metadata has {@code roster.log-levels}: {@code enabled} or {@code disabled}. Without the
  *     entry the instance cannot do it. The server accepts a level only for {@code enabled}
- * <li>subscription: the header {@code Roster-Log-Levels-For} on the instance's watch stream. Older members ignore it.
+ * <li>subscription: the header {@code Roster-Log-Levels-For} on the instance's watch stream.
  *     It needs the right to register the service; without that right the stream works, but has no levels
  * <li>delivery: the event {@code log-levels}, only on such a stream: at its start and after each change. It has the
  *     whole list, with an id and the remaining time of each level
@@ -21,19 +21,18 @@
  *     {@code ending} until the instance confirms
  * </ul>
  *
- * <p>An application that watches nothing opens a stream for levels alone. An older member rejects that, and so does one
- * that has half of its streams in use. The client tries again every minute, and neither its log nor its health shows
- * it. A member at its limit ends such a stream to make room for another watch.
+ * <p>An application that watches nothing opens a stream for levels alone. A member that has half of its streams in use
+ * rejects that. The client tries again every minute, and neither its log nor its health shows it. A member at its limit
+ * ends such a stream to make room for another watch.
  *
  * <p>Rejected alternatives: A gray release of {@code logging.level} needs the server to end it, and an application that
  * imports configuration. A field of the instance would wake every consumer and show it to them. An end time would
  * depend on the application's clock.
  *
- * <p>No new data version. While an instance's stream is on an older member, its level stays {@code pending}. An
- * instance that restarts with the same id applies the level for the remaining time; until it reports, the level is
+ * <p>An instance that restarts with the same id applies the level for the remaining time; until it reports, the level is
  * {@code pending}, since a confirmation is stored with the registered {@code start-time}. A report can precede the
- * registration, so active levels are confirmed again every 30 seconds. A level that the logging system fails to end
- * stays active, and is tried again every 3 seconds.
+ * registration, so active levels are confirmed again every 30 seconds. A level that the logging system fails to end stays
+ * active, and is tried again every 3 seconds.
  */
 @NullMarked
 package dev.roster.server.loglevel;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Remembers which set created an object. Older members ignore these keys.
+ * Remembers which set created an object.
  *
  * <p>A record holds the revision at which the object's key was created, so an object that is deleted and created again
  * by hand has no owner. It is written after the object: a failure in between leaves an object that is never pruned.

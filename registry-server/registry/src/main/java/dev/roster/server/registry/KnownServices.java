@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * it is back or retired. Lookups and lists of service names do not read these keys. Thread-safe; blocks on the store.
  *
  * <p>A service's first registration writes its key in the same transaction. {@link #backfill} adds the services that
- * were registered by an older member, or while they were being retired.
+ * were registered by an earlier release, or while they were being retired.
  */
 public final class KnownServices {
     /**

@@ -29,8 +29,7 @@ import java.util.TreeMap;
  * Takes instances that seem to have crashed out of lookups, and brings them back. Thread-safe; writes block on the store.
  *
  * <p>A suspected instance is an {@linkplain UnhealthyInstances unhealthy record} with the lease of the instance, so it
- * is offered on no protocol and still ends with its TTL. An older member rejects its heartbeat, upon which it registers
- * again. Like expiry, neither direction is audited.
+ * is offered on no protocol and still ends with its TTL. Like expiry, neither direction is audited.
  */
 public final class SuspectedInstances {
 

@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Such an instance must get no traffic, but an instance with status {@code down} does get some under a protection
  * threshold, which released clients and agents apply by themselves. So the record has a key prefix of its own, which
- * lookups, streams, protocols, federation and older members never read. Only views for people merge it in, through
+ * lookups, streams, protocols and federation never read. Only views for people merge it in, through
  * {@link RegistryView#withUnhealthy}.
  *
  * <p>A report replaces the instance in one transaction, and a registration replaces the record likewise. Both carry the
- * operator's override along. An older member leaves the record in place until its lease ends, so wherever both exist,
+ * operator's override along. Earlier releases left the record in place until its lease ended, so wherever both exist,
  * the instance counts.
  */
 public final class UnhealthyInstances {

@@ -42,7 +42,7 @@
  *
  * <p>A report has its own route and key, since metadata would send each change to every subscriber. In memory it would
  * be lost on a restart. Versions and property states are not part of it, or each publication would cost a write per
- * instance. Older members return 404, and the starter retries a minute later.
+ * instance.
  * <ul>
  * <li>When does it end? With the lease of the instance or of its unhealthy record. Persistent instances and those of
  *     other protocols cannot report.

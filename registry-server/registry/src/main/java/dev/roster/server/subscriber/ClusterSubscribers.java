@@ -113,7 +113,7 @@ public final class ClusterSubscribers {
         return ask(SubscribersRequest.everybody(service, limit));
     }
 
-    /** Lists the subscribers that do not watch the service's routing rules. An older member counts as not responding. */
+    /** Lists the subscribers that do not watch the service's routing rules. */
     public AckStatus listWithoutRules(Caller caller, ServiceKey service, int limit) {
         caller.require(Role.READER, service.place());
         return ask(WITHOUT_RULES, SubscribersRequest.everybody(service, limit), this::withoutRules);

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * Streams that a member ends, or loses with its own process, cause nothing. Neither does silence, so a paused
  * application or a dead host is left to the TTL.
  *
- * <p>A reachable member that does not respond, such as an older one, may have the new stream, and prevents the verdict.
+ * <p>A reachable member that does not respond may have the new stream, and prevents the verdict.
  * After the write all members are asked again, once they have applied it. So a stream that opens meanwhile is either
  * seen by that second request, or finds its instance suspected and restores it.
  *

@@ -81,10 +81,10 @@ public sealed interface Command
         /** Minimum TTL: below it, one lost packet would expire a lease. */
         public static final Duration MIN_TTL = Duration.ofSeconds(1);
 
-        /** Maximum TTL that members of every {@link DataVersion} accept. */
+        /** Maximum TTL of instances and checks. */
         public static final Duration MAX_TTL = Duration.ofDays(1);
 
-        /** Longest time to live once {@link DataVersion#KEYS} is agreed on: etcd's 9,000,000,000 s, whose nanoseconds just fit a long. */
+        /** Longest time to live: etcd's 9,000,000,000 s, whose nanoseconds just fit a long. */
         public static final Duration LONGEST_TTL = Duration.ofHours(2_500_000);
 
         public GrantLease {

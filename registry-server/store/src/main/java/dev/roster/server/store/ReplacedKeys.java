@@ -11,7 +11,7 @@ import java.util.Optional;
  * one, would otherwise lose what was stopped since that one.
  *
  * <p>A copy has the format of its original, and the key {@code cluster/restore/replaced/<original key>}. Backups exclude
- * these keys, and earlier releases ignore them.
+ * these keys.
  */
 public final class ReplacedKeys {
     private static final Key PREFIX = Key.of("cluster/restore/replaced/");

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a transaction does to leases if its compares hold, so that a registration or deregistration is one command.
- * Anything but {@link #NONE} needs {@link DataVersion#SCALE}.
  *
  * @param grant granted before the operations run; the transaction is rejected if the id is in use
  * @param renewed gets a full TTL when the leader applies the transaction, unless it is already expiring

@@ -29,16 +29,15 @@
  * <li>{@code ClientTable}: 1,024 proposers; 64 batches and 4 MiB each, 64 MiB together. Reason: far beyond any retry.
  * </ul>
  *
- * <p>Granting a lease, or a deletion that finds nothing, creates no revision. A TTL above one day needs data version 3.
- * A large transaction delays other commands by about 10 ms for 2,000 items of two keys. The history keeps both its
- * parts and their result, so an import counts twice.
+ * <p>Granting a lease, or a deletion that finds nothing, creates no revision. A large transaction delays other commands
+ * by about 10 ms for 2,000 items of two keys. The history keeps both its parts and their result, so an import counts
+ * twice.
  *
  * <h2>Data versions</h2>
  *
- * <p>Version 1 is what release d517db3 reads. The agreed version is raised by a command, which older programs reject,
- * as they do an image that contains it. So an older member that joins later stops instead of misreading what follows.
- * Each member also writes the number to its file {@code member}, which every release checks before it opens anything
- * else.
+ * <p>The agreed version is raised by a command, which older programs reject, as they do an image that contains it. So an
+ * older member that joins later stops instead of misreading what follows. Each member also writes the number to its file
+ * {@code member}, which every release checks before it opens anything else.
  *
  * <p>Atomix's member properties would not do, since others relay them and they may be stale. A key per member is wrong
  * after a downgrade, and an ordinary key would not keep older programs out.

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 
 /**
  * Who may approve a change set, and which approvals count. Every user who ever saved one of its drafts is an author. Those
- * whose draft another user has replaced are in a key of their own, in format 1, which earlier releases ignore.
+ * whose draft another user has replaced are in a key of their own, in format 1.
  */
 final class Approvals {
 

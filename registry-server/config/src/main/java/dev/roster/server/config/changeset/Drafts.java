@@ -94,7 +94,7 @@ final class Drafts {
         };
     }
 
-    /** Returns what stores whether a draft is a repair. The key has the draft's time, since earlier releases do not delete it. */
+    /** Returns what stores whether a draft is a repair. The key has the draft's time, since earlier releases may have left it behind. */
     static List<Operation> noteRepair(ReadView view, ChangeSet set, ItemChange change) {
         Key key = ChangeSetKeys.repair(set.key(), change.item().name());
         return change instanceof ItemChange.Repair

@@ -7,10 +7,7 @@ import dev.roster.server.store.ValueWriter;
 import java.util.Map;
 import java.util.SortedMap;
 
-/**
- * Encodes how many of a summary's clients, by application, may not read secrets. Version 1; earlier releases neither write nor
- * read it.
- */
+/** Encodes how many of a summary's clients, by application, may not read secrets. Version 1. */
 final class MaskedRecord {
 
     private static final int VERSION = 1;

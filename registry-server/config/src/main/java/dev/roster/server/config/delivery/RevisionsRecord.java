@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encodes the last rotation that a summary takes into account, and the applied revision of each of its clients. Version 1;
- * earlier releases neither write nor read it.
+ * Encodes the last rotation that a summary takes into account, and the applied revision of each of its clients. Version 1.
  */
 final class RevisionsRecord {
 

@@ -3,8 +3,7 @@ package dev.roster.server.config.delivery;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 
 /**
- * Counts clients without errors by their {@link DeliveryState}. {@code LOADED} is what remains, so that the clients of
- * an older member, which shares no states, count as that.
+ * Counts clients without errors by their {@link DeliveryState}. {@code LOADED} is what remains.
  *
  * @param notApplied how many of the first three do not count as applied
  * @param untriedByRestart how many of those need a restart for a property that their version changed

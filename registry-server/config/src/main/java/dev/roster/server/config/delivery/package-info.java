@@ -12,8 +12,7 @@
  * <li>{@code config/delivery/<namespace>/<item>/<member>}: counts by version and a sample of clients, outdated ones
  * first; attached to the member's lease, so it expires with the member
  * <li>{@code config/delivery-states/<namespace>/<item>/<member>}: the property states and registry ids of that summary,
- * written in the same transaction. It is a key of its own because older members read summaries strictly. They still get
- * a true {@code applied}, since the summary itself leaves out clients that have not tried their version
+ * written in the same transaction. The summary's own {@code applied} leaves out clients that have not tried their version
  * <li>{@code config/delivery-revisions/<namespace>/<item>/<member>}: the applied revisions of that summary's clients
  * </ul>
  * So every member can serve cluster-wide figures from its own replica, without calling other members. A client that
@@ -26,10 +25,8 @@
  *
  * <h2>Compatibility of property states</h2>
  *
- * <p>Released servers reject unknown fields, so after a 400 the client repeats its report in the old form. Counts and
- * samples of states are stored under a prefix that older members never read, so they need no data version. The
- * instance's registry id travels as the stream's subscriber name, because a label would split the cache of deployed
- * agents. A gray step matches either id, while percentages use the configuration's own. A denied item leaves the
+ * <p>The instance's registry id travels as the stream's subscriber name, because a label would split the cache of
+ * deployed agents. A gray step matches either id, while percentages use the configuration's own. A denied item leaves the
  * instance up, because the status warning would take traffic away in DNS and Consul.
  */
 @NullMarked

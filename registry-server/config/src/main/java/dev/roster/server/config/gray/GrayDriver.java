@@ -191,7 +191,7 @@ public final class GrayDriver {
             return Optional.empty();
         }
         return releases.lastRotation(release.item()).filter(rotation -> {
-            // Starters up to 0.2.0 report no revision. They have errors on a version in use only after a rotation.
+            // The revision is optional. Clients without one have errors on a version in use only after a rotation.
             Predicate<ItemReport> rejects = report -> report.hasOlderSecrets() || (report.revision() == 0
                     && report.fetched() == report.applied() && rotation.at().isAfter(release.startedAt()));
             List<ItemReport> failures = reports.failures(release.item());

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * a step, since its client may have crashed on the new value, and its bake time counts from the trial. Thread-safe;
  * writes block on the store.
  *
- * <p>The keys are {@code config/held-steps/<namespace>/<item>/<version>/<step>}, which older members never read. They
+ * <p>The keys are {@code config/held-steps/<namespace>/<item>/<version>/<step>}. They
  * are stored so that a new leader knows them too.
  */
 final class HeldSteps {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcome {@code done}, or the code of the problem
  * @param changes the changes that were noted
  * @param allowedBy the role or grant that authorized it; null if it was denied, if no access check ran, and in entries
- *     from before {@link dev.roster.server.store.DataVersion#GRANTS}
+ *     that were stored before grants existed
  */
 public record AuditEntry(Instant at, String member, String caller, boolean known, String role, @Nullable String token,
         String address, @Nullable String requestId, String action, Map<String, String> target, String outcome,
@@ -86,10 +86,7 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
         return text.substring(0, end) + "…";
     }
 
-    /**
-     * Returns the entry as it is carried forward: with the current time, and the original time among its targets.
-     * Release d517db3 finds the oldest entries by binary search, and would drop recent ones if times were out of order.
-     */
+    /** Returns the entry as it is carried forward: with the current time, and the original time among its targets. */
     AuditEntry carriedOn(Instant now) {
         Map<String, String> marked = new TreeMap<>(target);
         marked.put(MADE_AT, at.toString());

@@ -28,8 +28,7 @@
  * records the last dropped hash, so retention can be told from truncation.
  *
  * <p>A chain per member would give no global order, and leave the ends of removed members unguarded. A chain per
- * namespace would still have contention. Hashing in the state machine would need a command that older members do not
- * know. A log file alone can be edited on its machine.
+ * namespace would still have contention. A log file alone can be edited on its machine.
  *
  * <p>Actions keep their released names. New detail goes into the target, which every release stores as free text.
  */

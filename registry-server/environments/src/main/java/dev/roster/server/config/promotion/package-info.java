@@ -24,12 +24,8 @@
  * version 1, then a list of at most 200 texts. The key stays when the list is emptied, so that its revision shows the
  * change. A mark on either side counts. Exports list the names as {@code environmentSpecific} in {@code .roster.yml}.
  *
- * <p>Older members never read that prefix, keep it in snapshots and backups, and ignore the field in an export. They
- * respond to the new routes with 404, and review and publish the change set like any other. No data version is needed.
- *
- * <p>Rejected alternatives: Marks in the item's details would change a record that older members read. Marks in
- * comments would change the document, and JSON has none. Marks for a whole namespace would let one team hide another's
- * differences.
+ * <p>Rejected alternatives: Marks in comments would change the document, and JSON has none. Marks for a whole namespace
+ * would let one team hide another's differences.
  *
  * <p>Imports, copies and Git replace whole documents and ignore marks. Changing a mark needs no review, since it
  * changes no configuration.

@@ -83,7 +83,7 @@ public final class ApplicationMetadatas {
                 new DeleteKeys(CheckKeys.uploadDescriptions(namespace, application)).withoutPrevious())));
     }
 
-    /** Returns the stored descriptions of an upload. An older member replaces an upload without them. */
+    /** Returns the stored descriptions of an upload. Earlier releases replaced an upload without them. */
     static Optional<Value> descriptions(ReadView view, NamespaceName namespace, String application, KeyValue upload) {
         return view.find(CheckKeys.uploadDescriptions(namespace, application))
                 .filter(found -> found.modified().equals(upload.modified())).map(KeyValue::value);

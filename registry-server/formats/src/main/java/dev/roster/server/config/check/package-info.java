@@ -26,13 +26,13 @@
  *
  * <h2>Property descriptions</h2>
  *
- * <p>Every validation reads the metadata, and released members parse it strictly. Descriptions, default values and
- * hints are a compressed record of their own, which only {@code GET …/known-properties} reads.
+ * <p>Every validation reads the metadata. Descriptions, default values and hints are a compressed record of their own,
+ * which only {@code GET …/known-properties} reads.
  * <ul>
  * <li>supplied. Key: {@code config/supplied/<namespace>/files/<hash>/descriptions}. Lifetime: written with the file,
  *     and deleted with it by one range. If it is absent, the next manifest is asked for the file again.
  * <li>uploaded. Key: {@code config/metadata-descriptions/<namespace>/<application>}. Lifetime: written in the upload's
- *     transaction. It counts only at the revision of the upload, so it is ignored once an older member has replaced or
+ *     transaction. It counts only at the revision of the upload, so it is ignored if an earlier release has replaced or
  *     deleted that.
  * </ul>
  *
@@ -43,18 +43,16 @@
  * <p>Spring's metadata does not list the constants of enums. The starter reads them from class files and supplies them
  * as one more metadata file, whose hints are named by type.
  *
- * <p>Rejected alternatives: A new version of the existing records would need a data version. Storing the files as they
- * are takes ten times the space.
+ * <p>Rejected alternatives: Storing the files as they are takes ten times the space.
  *
- * <p>Older members never read the new keys. Descriptions that they orphan stay until the same file or application is
+ * <p>Descriptions that an earlier release has orphaned stay until the same file or application is
  * written or deleted again. Metadata that was uploaded earlier has no descriptions until it is uploaded again.
  *
  * <h2>Forecasts</h2>
  *
  * <p>The starter sends a forecast after its metadata, and then every four to five minutes.
  * <ul>
- * <li>Where is it stored? Compressed, under {@code config/forecasts/<namespace>/<application>/<hash>}, which older
- *     members never read.
+ * <li>Where is it stored? Compressed, under {@code config/forecasts/<namespace>/<application>/<hash>}.
  * <li>What does it cost? Instances that agree share one record, which is written at most every 5 minutes.
  * <li>When does it end? It counts for 15 minutes after its last write. The next write of any forecast deletes expired
  *     ones.
@@ -66,7 +64,7 @@
  * <p>Rejected alternatives: In the delivery report it would be sent every minute, and kept once for each instance. With
  * a lease it would count like an instance in self-preservation.
  *
- * <p>There is no new data version. Every application reads its own byte code some seconds after it is ready. Items of
+ * <p>Every application reads its own byte code some seconds after it is ready. Items of
  * other namespaces get no forecast. An instance that sends none, or whose forecast is not among the newest 8, is
  * assumed to behave like the others.
  */

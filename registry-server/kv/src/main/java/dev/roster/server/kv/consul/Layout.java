@@ -48,7 +48,7 @@ final class Layout {
     /** The value of a marker key, of which only the existence matters. */
     private static final Value MARK = new ValueWriter(VERSION).toValue();
 
-    /** Marks a session that also needs its agent's key. Older members read no marker's value, and ignore that key. */
+    /** Marks a session that also needs its agent's key. */
     static final Value WITH_AGENT = new ValueWriter(VERSION).flag(true).toValue();
 
     final Tree tree;

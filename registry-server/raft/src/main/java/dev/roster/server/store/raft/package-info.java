@@ -33,8 +33,7 @@
  * <ul>
  * <li>A single member sends one batch at a time, and needs no read barrier. A new lease waits for the command that uses
  *     it, so both share an entry. The resend timeout is 2 s, and doubles up to 8 s.
- * <li>Reads go through the log during elections, with older members, once after a resent batch, and while this member
- *     has commands in flight.
+ * <li>Reads go through the log during elections, once after a resent batch, and while this member has commands in flight.
  * <li>A lease whose expiry was proposed is never renewed, even if that outcome is unknown. An unknown lease is looked
  *     up again after the barrier, since another member may have acknowledged its grant.
  * <li>A snapshot is written to a draft file, synced every 4 MiB, and retried 30 s after a failure. Two old log files

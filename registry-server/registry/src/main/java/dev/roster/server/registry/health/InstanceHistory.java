@@ -201,7 +201,7 @@ public final class InstanceHistory implements AutoCloseable {
         return true;
     }
 
-    /** A record that an older member has left beside the recovered instance ends without an event. */
+    /** A record that an earlier release has left beside the recovered instance ends without an event. */
     private boolean isRegistered(Key instance, Revision revision) {
         try {
             return store.viewAt(revision).find(instance).isPresent();

@@ -7,9 +7,7 @@
  * <h2>Design</h2>
  *
  * <p>All protocols share one instance record. Its optional origin holds what Roster has no field or room for, since
- * clients expect back what they registered. {@code ForeignNames} maps names that do not fit. A member with Eureka or
- * Consul enabled asks for data version 4 at startup, because some clients never retry a rejected registration. After
- * that, a downgrade needs a backup.
+ * clients expect back what they registered. {@code ForeignNames} maps names that do not fit.
  *
  * <p>Each member keeps one decoded index for each namespace that these protocols serve. It follows the history of the
  * store, and is rebuilt when that is gone. Its maps are persistent trees (PCollections), so a reader holds one revision

@@ -147,7 +147,7 @@ public final class CallCounts {
         return 56 + 8L * latencies.length;
     }
 
-    /** Writes the form that members of 0.2.0 read, which has only errors and latencies. */
+    /** Writes the short form, which has only errors and latencies. */
     public void write(ValueWriter writer) {
         writer.number(errors).count(latencies.length);
         Arrays.stream(latencies).forEach(writer::number);

@@ -164,7 +164,7 @@ public final class RequestHistory {
         failing.removeIf(key -> rate(key).filter(ErrorRate::isFailing).isEmpty());
     }
 
-    /** Returns whether it is done. One member's history is enough if the others, such as older ones, keep not responding. */
+    /** Returns whether it is done. One member's history is enough if the others keep not responding. */
     private boolean copy() {
         boolean complete = true;
         Optional<ServiceKey> next = Optional.empty();

@@ -8,8 +8,8 @@ import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.ValueWriter;
 
 /**
- * Holds a canary at its step. It has a key of its own, {@code canary-pauses/<namespace>/<service>}, because members of 0.2.0 read
- * the state strictly. It belongs to the state that was stored when it was written.
+ * Holds a canary at its step. It has a key of its own, {@code canary-pauses/<namespace>/<service>}. It belongs to the
+ * state that was stored when it was written.
  */
 final class CanaryPause {
     private static final int FORMAT = 1;

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why the analysis rolled a canary back, in words. It has a key of its own, {@code canary-causes/<namespace>/<service>},
- * because members of 0.2.0 read the state strictly. It belongs to the state that was written in the same transaction.
+ * Why the analysis rolled a canary back, in words. It has a key of its own, {@code canary-causes/<namespace>/<service>}.
+ * It belongs to the state that was written in the same transaction.
  */
 public final class RollbackCause {
     private static final int FORMAT = 1;

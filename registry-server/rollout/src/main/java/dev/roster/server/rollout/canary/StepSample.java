@@ -32,7 +32,7 @@ record StepSample(CallCounts canary, CallCounts baseline, CallCounts warm, Durat
                 age.compareTo(other.age) > 0 ? age : other.age, active || other.active);
     }
 
-    /** Writes the form of 0.2.0, and after all samples what that lacks. A member of 0.2.0 ignores the rest. */
+    /** Writes the samples in the short form, and after all of them what that lacks. Records of 0.2.0 end before that part. */
     static void write(List<StepSample> samples, ValueWriter writer) {
         for (StepSample sample : samples) {
             sample.canary.write(writer);

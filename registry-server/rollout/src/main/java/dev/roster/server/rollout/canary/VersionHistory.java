@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The versions of a service that canaries have dealt with. It outlasts plans, so that no change of the routing item gives a
- * rejected version requests again. Its key is apart from the {@link CanaryState}, which 0.2.0 must be able to read. Immutable.
+ * rejected version requests again. Its key is apart from the {@link CanaryState}. Immutable.
  */
 final class VersionHistory {
     private static final int FORMAT = 1;
@@ -60,7 +60,8 @@ final class VersionHistory {
     }
 
     /**
-     * Accounts for a state. Doing so again changes nothing, so this also catches up with what a member of 0.2.0 has stored.
+     * Accounts for a state. Doing so again changes nothing, so this also catches up with states that 0.2.0 stored without
+     * a history.
      *
      * @param state null if the service has no plan
      * @param registered the versions that have instances

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks when flags were last evaluated and changed. A member collects uses in memory, and writes a set's record only
- * when it is an hour behind. Older members ignore the records, so they need no data version. Thread-safe.
+ * when it is an hour behind. Thread-safe.
  */
 public final class FlagUses {
     private static final Duration RESOLUTION = Duration.ofHours(1);

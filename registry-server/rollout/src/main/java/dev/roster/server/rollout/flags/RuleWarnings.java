@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds parts of targeting rules that are valid but cannot do what their author means. 0.2.0 has accepted them. */
+/** Finds parts of targeting rules that are valid but cannot do what their author means. */
 final class RuleWarnings {
     private static final int MAX_WARNINGS = 20;
     private static final Set<String> BUILT_IN = Set.of("$flagd.flagKey", "$flagd.timestamp");

@@ -46,7 +46,7 @@ public final class RoutingItems {
         return itemOf(service).flatMap(new ConfigView(view)::findRelease);
     }
 
-    /** Returns the rules of a service; empty also for an invalid document, which an older member may have accepted. */
+    /** Returns the rules of a service; empty also for an invalid document, which an earlier release may have accepted. */
     public static Optional<RoutingRules> find(ReadView view, ServiceKey service) {
         try {
             return findRelease(view, service).map(release -> parse(release.entry().format(), release.content()));

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A publication after which requests began to fail. An item has at most one, in
- * {@code config/regressions/<namespace>/<item>}, which older members never read.
+ * {@code config/regressions/<namespace>/<item>}.
  *
  * @param notUndoneBecause null if all of it was undone, or if the namespace has no automatic undo
  */

@@ -370,7 +370,7 @@ final class CommitReader {
         return items.findRelease(new ItemKey(namespace, item));
     }
 
-    /** Release ad65d1c published LFS pointers, which are no version to keep. */
+    /** Release 0.1.0 published LFS pointers, which are no version to keep. */
     private Optional<Release> lastGood(String path) {
         return Optional.ofNullable(before.get(path)).flatMap(file -> current(file.item()))
                 .filter(release -> !LfsPointer.matches(release.content()));

@@ -85,7 +85,7 @@ final class Layout {
                 slots.put(claim.path, new Slot(new ItemName(claim.name), format(claim.path), claim.name));
             }
         }
-        // JSON comes first, so that a YAML file that 0.2.0 ignored does not replace a set.
+        // JSON comes first, so that a YAML file does not replace a set.
         for (String path : paths.stream().sorted().sorted(Comparator.comparing(Layout::isYaml)).toList()) {
             DocumentFormat format = isYaml(path) ? DocumentFormat.YAML : DocumentFormat.JSON;
             reservedName(path).filter(_ -> !slots.containsKey(path) && isSearched(path)).filter(taken::add)

@@ -23,7 +23,7 @@ final class RosterReader implements SourceReader {
 
     /** The key of an item's environment-specific properties. */
     static final String SPECIFIC = "environmentSpecific";
-    /** The folder of the items' schemas. Earlier releases ignore it, as it is hidden. */
+    /** The folder of the items' schemas. */
     static final String SCHEMAS = ".schemas/";
 
     private static final String LABELS = "labels.";

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Encodes commands, batches and outcomes. Equal values have equal bytes, in the oldest version that can represent them,
- * so that older members can still read them during a rolling upgrade. Every released format stays readable; a newer
- * format, or any corruption, is rejected with {@link CorruptStateException}.
+ * Encodes commands, batches and outcomes. Equal values have equal bytes, in the oldest version that can represent them.
+ * Every released format stays readable; a newer format, or any corruption, is rejected with
+ * {@link CorruptStateException}.
  */
 public final class CommandCodec {
 

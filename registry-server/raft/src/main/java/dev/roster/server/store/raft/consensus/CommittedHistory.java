@@ -110,7 +110,7 @@ public final class CommittedHistory {
 
     /**
      * Compares this member's history with that of a leader that offers a snapshot, once in its term. Completes on the Raft
-     * thread, when {@link #ignores} has the result. A leader of an earlier release cannot be compared, and is trusted.
+     * thread, when {@link #ignores} has the result. A leader without a handler for the request is trusted.
      */
     public CompletableFuture<Void> compareWith(MemberId leader, long term) {
         ClusterCommunicationService service = messages;

@@ -132,9 +132,8 @@ public final class FollowerGuard {
     }
 
     /**
-     * A learner is promoted only when it has entries, so one that has none was told by an outdated member that it is a learner.
-     * Earlier versions promote without that check. As one of two voters it must not abstain, and need not: the other has every
-     * committed entry.
+     * A learner is promoted only when it has entries, so one that has none was told by an outdated member that it is a
+     * learner. As one of two voters it must not abstain, and need not: the other has every committed entry.
      */
     private boolean hasLostItsDataAsAVoter(ConfigureRequest request) {
         return !raft.hasData() && !raft.configuration().isVoter(raft.localMemberId())

@@ -79,7 +79,7 @@ public final class ReadIndex {
         }, ReadIndex::encode);
     }
 
-    /** Returns the index, or {@link #UNKNOWN}: there is no leader, it has no majority, or members are of an older version. */
+    /** Returns the index, or {@link #UNKNOWN}: there is no leader, or it has no majority. */
     public CompletableFuture<Long> find() {
         MemberId leader = state.knownLeader();
         if (leader == null || leader.equals(self)) {

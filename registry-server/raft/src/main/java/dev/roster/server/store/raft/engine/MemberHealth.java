@@ -100,7 +100,7 @@ final class MemberHealth implements StateComparison.Member, AutoCloseable {
         return Optional.ofNullable(node.leader()).map(MemberId::id).orElse(null);
     }
 
-    /** A member that has diverged counts as stalled too, which is all that older tools know. */
+    /** A member that has diverged counts as stalled too. */
     private Set<String> stalled(Map<String, String> diverged) {
         Set<String> stalled = new HashSet<>(stalls.stalled());
         stalled.addAll(diverged.keySet());

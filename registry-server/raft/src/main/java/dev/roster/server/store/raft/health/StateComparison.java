@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares the members' states, one slice of the keys at a time. The leader names a log entry, and each member hashes the
  * slice as it was after that entry. Reading the keys again, rather than keeping a running checksum, costs writes nothing
- * and also finds a value that has changed in memory. A member of an older release does not respond, and has no say.
+ * and also finds a value that has changed in memory. A member that does not respond has no say.
  *
  * <p>{@link #tick} is for one thread, the rest for any. The state of the rounds belongs to the background thread.
  */

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The messages with which a member gets a state file. They are used from data version 6 on. */
+/** The messages with which a member gets a state file. */
 public final class SnapshotMessages {
 
     /** An {@link Offer}. The response is the number of pieces received so far, or {@link #INSTALLED} or {@link #REJECTED}. */

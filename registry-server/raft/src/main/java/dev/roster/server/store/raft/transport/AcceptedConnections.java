@@ -14,10 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class AcceptedConnections extends ChannelInboundHandlerAdapter {
 
-    /**
-     * Members of earlier releases send no probes, so this is longer than they wait for any response. They reconnect on
-     * demand.
-     */
+    /** Longer than a member waits for any response. Members reconnect on demand. */
     static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
     private final Duration idleTimeout;

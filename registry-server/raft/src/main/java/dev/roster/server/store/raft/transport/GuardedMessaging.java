@@ -96,7 +96,7 @@ public final class GuardedMessaging extends NettyMessagingService {
         Object pool = POOL.get(this);
         Function<Address, CompletableFuture<Channel>> factory = this::open;
         new PrivateField(pool.getClass(), "factory").set(pool, factory);
-        // Before the port opens: a peer takes a missing handler for an earlier release.
+        // Before the port opens: a peer closes the connection if this handler is missing.
         registerHandler(MemberIdentity.SUBJECT, (_, caller) -> {
             callers.accept(MemberIdentity.decode(caller));
             return verifier.identity().encode();
@@ -105,7 +105,7 @@ public final class GuardedMessaging extends NettyMessagingService {
 
     /**
      * Atomix's encoder would resolve the member's own name on the event loop, and fail while it has none. No receiver
-     * uses that IP address, but earlier releases look its name up, which is quick for loopback.
+     * uses that IP address.
      */
     private static Address withoutLookup(MemberAddress self) {
         return new Address(self.host(), self.port(), InetAddress.getLoopbackAddress());

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 record MemberIdentity(MemberAddress member, @Nullable UUID cluster) {
 
-    /** Not scoped by cluster. Members of earlier releases have no handler for it. */
+    /** Not scoped by cluster. */
     static final String SUBJECT = "member/identity";
 
     private static final byte FORMAT = 1;

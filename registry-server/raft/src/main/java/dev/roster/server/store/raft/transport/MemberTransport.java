@@ -116,7 +116,7 @@ public final class MemberTransport extends AtomixCluster {
         }
     }
 
-    /** Nothing uses Atomix's event service, which gossips every second. Older members ignore that their gossip fails. */
+    /** Nothing uses Atomix's event service, which gossips every second. */
     @Override
     protected CompletableFuture<Void> startServices() {
         return super.startServices().thenCompose(_ -> {
