@@ -113,6 +113,9 @@ class InitMethodsTest {
         application.accept("codes.allowed=a,c");
         assertThat(application.report("codes.allowed").detail()).contains(LEFT_OUTSIDE);
         assertThat(application.report("codes.fallback").detail()).contains(LEFT_OUTSIDE);
+
+        application.accept("codes.allowed=a,c,d");
+        assertThat(application.report("codes.allowed").detail()).as("b is still there").contains(LEFT_OUTSIDE);
     }
 
     @Test

@@ -118,6 +118,16 @@ class RebindingTest {
     }
 
     @Test
+    void bringsBackAnEntryOfAnotherBeanWhenThePropertyThatReplacedItIsRemoved() {
+        LiveApplication application = run("shop.rates.own=1");
+
+        application.accept("shop.rates.own=1\nshop.rates.gbp=2");
+        application.accept("shop.rates.own=1");
+
+        assertThat(application.bean(Shop.class).getRates()).containsEntry("gbp", 9);
+    }
+
+    @Test
     void drawsNoRandomValueAgain() {
         LiveApplication application = run("shop.note=${random.uuid}\nlink.host=a");
         String note = application.bean(Shop.class).getNote();
@@ -329,6 +339,9 @@ class RebindingTest {
         public void afterSingletonsInstantiated() {
             if (shop.getSize() > 50) {
                 shop.setSize(50);
+            }
+            if (shop.getRates().containsKey("own")) {
+                shop.getRates().putIfAbsent("gbp", 9);
             }
         }
     }

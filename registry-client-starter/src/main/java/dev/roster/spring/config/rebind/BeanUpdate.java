@@ -101,8 +101,9 @@ final class BeanUpdate {
             Stream.concat(changed.keySet().stream().filter(isSet.negate()),
                     differences.stream().filter(found -> Containers.losesElements(found.before(), found.after()))
                             .map(found -> nameOf(found.path())))
-                    .forEach(
-                            name -> doubt(name, "its init method may have left the earlier value outside of the bean"));
+                    .forEach(bean.leftOutside::add);
+            bean.leftOutside
+                    .forEach(name -> doubt(name, "its init method may have left the earlier value outside of the bean"));
         }
         // A source may also have changed in place, without a name to show for it.
         Stream.concat(changed.keySet().stream(), differences.stream().map(found -> nameOf(found.path())))
@@ -302,6 +303,10 @@ final class BeanUpdate {
         if (value != null && running != null && before != null && Containers.isMutable(value)
                 && !Difference.isIdentical(value, difference.after())) {
             Containers.keepChangesOfCode(running, before, value);
+            Difference atStart = bean.mapsChangedAtStart.get(difference.path());
+            if (atStart != null) {
+                Containers.uncoverEntriesOfCode(atStart, before, value);
+            }
         }
         // Code may count on a container that the bean never replaces. One with a setter may be kept for comparison.
         boolean permanent = Containers.isMutable(running) && !difference.path().isEmpty()

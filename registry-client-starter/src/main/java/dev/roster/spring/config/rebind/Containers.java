@@ -107,6 +107,18 @@ final class Containers {
         }
     }
 
+    /** Puts back the entries that code has added during the start, and that a property has replaced until now. */
+    static void uncoverEntriesOfCode(Difference atStart, Object before, Object after) {
+        if (atStart.before() instanceof Map<?, ?> bound && atStart.after() instanceof Map<?, ?> ready
+                && before instanceof Map<?, ?> old && after instanceof Map<?, ?>) {
+            ready.forEach((key, value) -> {
+                if (!bound.containsKey(key) && old.containsKey(key)) {
+                    ((Map<Object, Object>) after).putIfAbsent(key, value);
+                }
+            });
+        }
+    }
+
     /** Returns whether a collection or an array has an element that its successor lacks. */
     static boolean losesElements(@Nullable Object before, @Nullable Object after) {
         return !without(elementsOf(before), elementsOf(after)).isEmpty();

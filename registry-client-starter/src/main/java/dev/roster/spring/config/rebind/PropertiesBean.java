@@ -6,10 +6,12 @@ import dev.roster.spring.config.binding.PropertyNames;
 import dev.roster.spring.config.binding.ValueInjection;
 import java.lang.reflect.Field;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,12 @@ final class PropertiesBean {
      * By path, the values that other code has set while the application started, which a restart would set again.
      */
     final Map<List<Field>, Difference> overrides = new HashMap<>();
+
+    /** By path, the maps as they were when the application was ready, if other code had changed them. */
+    final Map<List<Field>, Difference> mapsChangedAtStart = new HashMap<>();
+
+    /** The properties of which its init methods may have left an earlier value outside of it. */
+    final Set<ConfigurationPropertyName> leftOutside = new HashSet<>();
 
     /** The state before its first binding; null if it cannot be copied. */
     private volatile @Nullable Object unbound;
@@ -194,6 +202,8 @@ final class PropertiesBean {
                 if (!difference.isOfContainers() && difference.path().stream()
                         .noneMatch(field -> initialization().effects.written.contains(field.getName()))) {
                     overrides.put(difference.path(), difference);
+                } else if (difference.after() instanceof Map<?, ?> && !initialization().restarts) {
+                    mapsChangedAtStart.put(difference.path(), difference);
                 }
             }
         }
