@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision the last store revision that the responding member has applied
  * @param members all members, ordered by id
  * @param dataVersion newest data version that all members have agreed to write
- * @param finalized false after an upgrade, until an operator finalizes it; null from a member
+ * @param finalized false after an upgrade, until it is finalized; null from a member
  *     that has not caught up
  * @param disagreement a difference between the members' data for which no majority agrees, or null
  */
