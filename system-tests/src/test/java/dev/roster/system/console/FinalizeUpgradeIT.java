@@ -47,8 +47,10 @@ class FinalizeUpgradeIT {
             cluster.member("m3").stop();
             settings.getLast().ownServerJar();
             cluster.member("m3").restart();
-            await().atMost(PATIENCE).until(() -> cluster.clientOf(List.of(cluster.addresses().getFirst())).cluster().status()
-                    .members().stream().allMatch(member -> Objects.equals(member.dataVersion(), DataVersion.NEWEST.number())));
+            await().atMost(PATIENCE)
+                    .until(() -> cluster.clientOf(List.of(cluster.addresses().getFirst())).cluster().status()
+                            .members().stream()
+                            .allMatch(member -> Objects.equals(member.dataVersion(), DataVersion.NEWEST.number())));
             console.open("/console/cluster/finalize");
             console.press("Finalize the upgrade");
 

@@ -111,7 +111,8 @@ final class StoreProcess {
 
     private static void agreeOnNewestVersion(AtomixReplicator replicator) {
         if (DataVersion.NEWEST.isAfter(replicator.stateMachine().dataVersion())) {
-            var _ = replicator.agreeOn(DataVersion.NEWEST, false).whenCompleteAsync((_, _) -> agreeOnNewestVersion(replicator),
+            var _ = replicator.agreeOn(DataVersion.NEWEST, false).whenCompleteAsync(
+                    (_, _) -> agreeOnNewestVersion(replicator),
                     CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
         }
     }

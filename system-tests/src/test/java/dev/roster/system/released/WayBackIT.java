@@ -49,8 +49,10 @@ class WayBackIT {
             RosterProcess first = cluster.members().getFirst();
             String token = cluster.token();
             repository.commit(Map.of("orders.properties", "a=1", "left-out.properties", "b=1"));
-            ApiCall follow = ApiCall.put(GIT).body(Map.of("url", repository.url(), "pollInterval", "PT5S", "searchPaths",
-                    List.of("**"), "exclude", List.of("left-out.*"), "allOrNothing", true, "tagsAndCommits", true));
+            ApiCall follow = ApiCall.put(GIT)
+                    .body(Map.of("url", repository.url(), "pollInterval", "PT5S", "searchPaths",
+                            List.of("**"), "exclude", List.of("left-out.*"), "allOrNothing", true, "tagsAndCommits",
+                            true));
             cluster.client().api().tell(follow);
             awaitContent(first, token, "a=1");
             JsonNode source = source(first, token);
@@ -78,7 +80,8 @@ class WayBackIT {
             assertThat(rollbackHook(Path.of(ServerCommand.jar()), cluster).exitCode()).as("today's job").isZero();
             assertThat(cluster.client().cluster().status().members()).hasSize(3);
 
-            Path backup = Files.copy(first.dataDirectory().resolve("before-upgrade.backup"), directory.resolve("backup"));
+            Path backup = Files.copy(first.dataDirectory().resolve("before-upgrade.backup"),
+                    directory.resolve("backup"));
             cluster.members().forEach(RosterProcess::stop);
             settings.forEach(member -> member.serverJar(released));
             first.start();
@@ -100,7 +103,8 @@ class WayBackIT {
 
     /** Runs what the chart's job runs before a {@code helm rollback} to three members. */
     private ServerCommand rollbackHook(Path jar, RosterCluster cluster) throws IOException {
-        String members = cluster.members().stream().map(member -> cluster.id(member) + "=127.0.0.1:" + member.clusterPort())
+        String members = cluster.members().stream()
+                .map(member -> cluster.id(member) + "=127.0.0.1:" + member.clusterPort())
                 .collect(Collectors.joining(","));
         try (Socket unused = new Socket()) {
             // Bound and not listening, so that no other test's server gets this port.

@@ -103,7 +103,8 @@ final class BeanUpdate {
                             .map(found -> nameOf(found.path())))
                     .forEach(bean.leftOutside::add);
             bean.leftOutside
-                    .forEach(name -> doubt(name, "its init method may have left the earlier value outside of the bean"));
+                    .forEach(
+                            name -> doubt(name, "its init method may have left the earlier value outside of the bean"));
         }
         // A source may also have changed in place, without a name to show for it.
         Stream.concat(changed.keySet().stream(), differences.stream().map(found -> nameOf(found.path())))

@@ -123,7 +123,7 @@ public interface Store {
         return agreeOn(version, false);
     }
 
-    /** @param withoutSilent whether members that do not respond are left out, as long as a majority of the voters does */
+    /** Agrees likewise, and if asked to, leaves out members that do not respond as long as a majority of the voters does. */
     CompletableFuture<Void> agreeOn(DataVersion version, boolean withoutSilent);
 
     /** Returns this member's replica as it is now, possibly behind others. */
