@@ -9,6 +9,7 @@ import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.raft.MemberVersion;
 import dev.roster.server.store.raft.membership.VersionAgreement;
 import dev.roster.server.store.raft.transport.PeerCalls;
+import dev.roster.server.store.raft.transport.PeerStatus;
 import dev.roster.server.store.state.StateMachine;
 import io.atomix.cluster.MemberId;
 import io.atomix.cluster.messaging.ClusterCommunicationService;
@@ -19,9 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-/** A member whose list of members is old must not raise the data version by it. Each member responds at once. */
+/** A member whose list of members is old must not raise the data version by it. Each member responds, or fails to, at once. */
 class VersionBarrierTest {
 
     private static final DataVersion LATER = new DataVersion(2);
@@ -31,17 +33,19 @@ class VersionBarrierTest {
     private Set<String> others = Set.of("b");
     private final ClusterCommunicationService network = (ClusterCommunicationService) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[]{ClusterCommunicationService.class},
-            (_, _, send) -> CompletableFuture.completedFuture(new MemberVersion(null,
-                    send[4].equals(MemberId.from("old")) ? DataVersion.FIRST : LATER).toBytes()));
+            (_, _, send) -> send[4].toString().startsWith("silent")
+                    ? CompletableFuture.failedFuture(new TimeoutException())
+                    : CompletableFuture.completedFuture(new MemberVersion(null,
+                            send[4].equals(MemberId.from("old")) ? DataVersion.FIRST : LATER).toBytes()));
     private final VersionAgreement agreement = new VersionAgreement(new PeerCalls(network, _ -> Set.of()),
-            new MemberVersion(null, LATER), () -> others, _ -> false, StateMachine.empty(), () -> {
+            new MemberVersion(null, LATER), () -> others, _ -> PeerStatus.Role.VOTER, StateMachine.empty(), () -> {
                 barriers.add(new CompletableFuture<>());
                 return barriers.getLast();
             }, command -> CompletableFuture.completedFuture(proposed.add(command)), () -> 0, new SimpleMeterRegistry());
 
     @Test
     void asksAMemberThatIsKnownOnlyAfterTheBarrier() {
-        CompletableFuture<Void> agreed = agreement.agreeOn(LATER);
+        CompletableFuture<Void> agreed = agreement.agreeOn(LATER, true);
         assertThat(proposed).isEmpty();
 
         passBarrier("b", "c");
@@ -53,19 +57,30 @@ class VersionBarrierTest {
 
     @Test
     void raisesNothingIfAMemberWasAddedWhileTheOthersWereAsked() {
-        CompletableFuture<Void> agreed = agreement.agreeOn(LATER);
+        CompletableFuture<Void> agreed = agreement.agreeOn(LATER, true);
         assertThat(proposed).isEmpty();
 
         passBarrier("b");
         passBarrier("b", "old");
 
-        assertThat(agreed.exceptionNow()).hasMessage("data version 2 is not known to old");
+        assertThat(agreed.exceptionNow()).isInstanceOf(StoreUnavailableException.class);
+        assertThat(proposed).isEmpty();
+    }
+
+    @Test
+    void raisesNothingIfOnlyAMinorityResponds() {
+        CompletableFuture<Void> agreed = agreement.agreeOn(LATER, true);
+
+        passBarrier("silent-1", "silent-2");
+        passBarrier("silent-1", "silent-2");
+
+        assertThat(agreed.exceptionNow()).isInstanceOf(StoreUnavailableException.class);
         assertThat(proposed).isEmpty();
     }
 
     @Test
     void raisesNothingWithoutABarrier() {
-        CompletableFuture<Void> agreed = agreement.agreeOn(LATER);
+        CompletableFuture<Void> agreed = agreement.agreeOn(LATER, true);
 
         barriers.forEach(barrier -> barrier.completeExceptionally(new StoreUnavailableException(Duration.ZERO)));
 
