@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
@@ -110,8 +111,9 @@ class DivergenceTest {
 
     @Test
     void theOnlyMemberWithTheNewestDataKeepsIt(@TempDir Path directory) {
-        for (boolean inASnapshot : List.of(false, true)) {
-            run(directory, cluster -> {
+        for (int seed = 1; seed <= 8; seed++) {
+            boolean inASnapshot = seed % 2 == 0;
+            run(directory, seed, cluster -> {
                 String newest = cluster.leader();
                 String restored = cluster.followers().getFirst();
                 String away = cluster.followers().getLast();
@@ -125,6 +127,7 @@ class DivergenceTest {
                 }
                 cluster.loop.run(ofSeconds(2));
                 long last = cluster.member(newest).raft().memberLog().lastIndex();
+                writeBack(cluster, newest);
                 cluster.kill(newest);
                 restore(cluster, restored, copy);
                 cluster.forgetHistory();
@@ -277,10 +280,23 @@ class DivergenceTest {
     }
 
     private static void run(Path directory, Consumer<SimulatedCluster> scenario) {
-        SimulatedCluster.run(directory, 1, cluster -> {
+        run(directory, 1, scenario);
+    }
+
+    private static void run(Path directory, int seed, Consumer<SimulatedCluster> scenario) {
+        SimulatedCluster.run(directory, seed, cluster -> {
             cluster.allowDifferentStates();
             scenario.accept(cluster);
         });
+    }
+
+    /** A kill is a power failure here, and the note of what is committed is not synced. */
+    private static void writeBack(SimulatedCluster cluster, String member) {
+        try (Stream<Path> files = Files.walk(cluster.raftDirectory(member).getParent())) {
+            files.forEach(cluster.member(member).process().disk()::writeBack);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** It serves no client, also after a restart. The others work, and all report it. */

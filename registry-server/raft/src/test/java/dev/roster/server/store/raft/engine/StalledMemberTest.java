@@ -11,7 +11,6 @@ import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.raft.MemberStatus;
 import dev.roster.server.store.raft.MembershipChange;
 import dev.roster.server.store.raft.RaftConfig;
-import dev.roster.server.store.raft.health.StallWatch;
 import dev.roster.server.store.raft.transport.MemberTransport.MemberNetwork;
 import dev.roster.server.store.state.StateMachine;
 import io.atomix.cluster.messaging.ManagedMessagingService;
@@ -91,15 +90,6 @@ class StalledMemberTest {
         awaitStalled(1, "m3");
 
         assertThat(members.get("m3").leader()).as("it has no election timer").isPresent();
-    }
-
-    @Test
-    void anIdleMemberIsNotStalledUnderALeaderOfAnOlderVersion() {
-        // Sessions are kept alive through the log, which would count as progress.
-        rejected = (to, subject) -> subject.endsWith("member/stalls") || subject.endsWith("-keep-alive");
-
-        await().during(StallWatch.STALLED_AFTER.plusSeconds(4)).atMost(StallWatch.STALLED_AFTER.plusSeconds(13))
-                .until(() -> members.get("m3").members().stream().noneMatch(MemberStatus::stalled));
     }
 
     private void change(MembershipChange change) {

@@ -84,18 +84,6 @@ class WriteCostTest {
     }
 
     @Test
-    void membersThatDoNotReportTheirVersionGetNoOneWayMessages(@TempDir Path directory) {
-        SimulatedCluster.run(directory, 1, cluster -> {
-            cluster.network.reset(message -> message.subject().endsWith("peer/version"));
-            settle(cluster);
-
-            cluster.put(cluster.followers().getFirst(), "key", "value");
-
-            assertThat(messages).contains("roster-command").noneMatch(message -> message.startsWith("log/"));
-        });
-    }
-
-    @Test
     void anIdleLeaderSendsEachFollowerOneHeartbeatInAnInterval(@TempDir Path directory) {
         SimulatedCluster.run(directory, 1, cluster -> {
             settle(cluster);

@@ -152,6 +152,11 @@ public final class SimulatedDisk {
         off = true;
     }
 
+    /** Writes a file back, as the operating system does within half a minute. */
+    public void writeBack(Path file) {
+        unsynced.synced(file);
+    }
+
     void losePower(Random random) {
         unsynced.lose(random);
     }

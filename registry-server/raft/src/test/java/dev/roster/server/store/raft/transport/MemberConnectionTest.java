@@ -36,8 +36,8 @@ class MemberConnectionTest {
     /** They take different connections of the pool. */
     private static final List<String> SUBJECTS = List.of("a", "b", "c");
 
-    /** A member of an earlier release, as far as its connections go. */
-    private static final MemberNetwork EARLIER = (_, address, config) -> new NettyMessagingService(
+    /** Atomix's own messaging, without the guards. */
+    private static final MemberNetwork PLAIN_ATOMIX = (_, address, config) -> new NettyMessagingService(
             MemberTransport.CLUSTER, address, config);
 
     @TempDir
@@ -87,35 +87,14 @@ class MemberConnectionTest {
         assertReaches(other, m1);
     }
 
-    @Test
-    void membersOfEarlierReleasesTakePartInBothDirections() {
-        MessagingService earlier = start(EARLIER, m2, m1);
-        MessagingService current = start(MemberNetwork.TCP, m1, m2);
-
-        assertReaches(current, m2);
-        assertReaches(earlier, m1);
-    }
-
     /** The lookup would block the event loop. */
     @Test
     void theNameOfASenderIsNotLookedUp() {
-        MessagingService earlier = start(EARLIER, m2, m1);
+        MessagingService plain = start(PLAIN_ATOMIX, m2, m1);
         start(MemberNetwork.TCP, m1, m2).registerHandler("sender",
                 (sender, _) -> CompletableFuture.completedFuture(sender.host().getBytes(UTF_8)));
 
-        assertThat(send(earlier, m1, "sender")).succeedsWithin(LONG_ENOUGH).isEqualTo(LOOPBACK);
-    }
-
-    @Test
-    void aMemberOfAnEarlierReleaseDoesNotAnswerForTwo() {
-        MemberAddress stale = new MemberAddress("m3", "localhost", m2.port());
-        start(EARLIER, m2, m1);
-        MessagingService caller = start(MemberNetwork.TCP, m1, m2, stale);
-
-        // The membership protocol calls both addresses too, so either may be first.
-        List<CompletableFuture<Boolean>> reached = List.of(m2, stale).stream()
-                .map(to -> send(caller, to, "a").handle((_, error) -> error == null)).toList();
-        assertThat(reached.stream().map(CompletableFuture::join)).containsOnlyOnce(false);
+        assertThat(send(plain, m1, "sender")).succeedsWithin(LONG_ENOUGH).isEqualTo(LOOPBACK);
     }
 
     @Test

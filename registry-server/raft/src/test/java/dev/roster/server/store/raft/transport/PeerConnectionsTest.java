@@ -127,31 +127,9 @@ class PeerConnectionsTest {
     }
 
     @Test
-    void aMemberOfAnEarlierReleaseIsKeptUntilItsNamePointsElsewhere() {
-        Peer peer = new Peer(B, OLD_IP).answerAs(null);
-
-        pass(2 * SILENT_CONNECTION_PROBES, () -> peer.answerAs(null));
-        dns.put(B.host(), OLD_IP);
-        pass(1, () -> peer.answerAs(null));
-        assertThat(open()).containsExactly(peer);
-
-        dns.put(B.host(), NEW_IP);
-        pass(1, () -> peer.answerAs(null));
+    void aMemberThatReportsNoIdentityIsRefusedWithAdvice() {
+        assertThat(new Peer(B, OLD_IP).answerAs(null).usable.exceptionNow()).hasMessageContaining("Stop all members");
         assertThat(open()).isEmpty();
-    }
-
-    @Test
-    void aMemberOfAnEarlierReleaseThatWasTakenForAnotherIsReachedOnceTheStaleNameLapses() {
-        dns.put(B.host(), OLD_IP);
-        dns.put(C.host(), OLD_IP);
-        Peer mistaken = new Peer(C, OLD_IP).answerAs(null);
-        assertThat(new Peer(B, OLD_IP).answerAs(null).usable).isCompletedExceptionally();
-
-        dns.remove(C.host());
-        pass(1, () -> mistaken.answerAs(null));
-
-        assertThat(open()).isEmpty();
-        assertThat(new Peer(B, OLD_IP).answerAs(null).usable).isCompleted();
     }
 
     @Test
