@@ -6,6 +6,7 @@ import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.Restoration;
 import dev.roster.server.file.AtomicFile;
 import dev.roster.server.settings.DataDirectory;
+import dev.roster.server.store.Outcome;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.raft.MemberStartException;
 import dev.roster.server.store.raft.disk.Divergence;
@@ -123,7 +124,9 @@ public final class ForceNewClusterCommand implements Callable<String> {
     private static void build(Path built, LoneMember.Origin origin, BackupFile backup, Path scratch)
             throws IOException, Refused {
         try (LoneMember founder = LoneMember.begin(built, origin)) {
-            new Restoration(new ReplicatedStore(founder.replicator(), Runnable::run), scratch,
+            ReplicatedStore store = new ReplicatedStore(founder.replicator(), Runnable::run);
+            Outcome.await(store.agreeOn(backup.contents().dataVersion()));
+            new Restoration(store, scratch,
                     () -> AtomixReplicator.MAX_STATE_BYTES, InstantSource.system()).restore(backup, true);
             founder.takeSnapshot();
         } catch (MemberStartException | StoreException | UncheckedIOException e) {

@@ -6,7 +6,6 @@ import dev.roster.server.store.BackupReader;
 import dev.roster.server.store.BackupWriter;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.CommandResult.Restored;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -252,7 +251,9 @@ public final class Restoration {
      * @throws StoreException for the reasons of any write
      */
     public Restored restore(BackupFile file, boolean ontoEmpty) throws IOException {
-        requireFinalized();
+        if (file.contents().dataVersion().isAfter(store.dataVersion())) {
+            throw new UpgradeInProgressException();
+        }
         requireRoom(file);
         String prefix = "cluster/restore/part/" + file.id() + "/";
         boolean restored = false;
@@ -291,13 +292,6 @@ public final class Restoration {
             throw new UnusableBackupException("The backup's data needs %d MiB of memory, %d MiB are allowed."
                     .formatted((bytes >> 20) + 1, maxBytes.getAsLong() >> 20),
                     "Nothing was changed. Give all members a larger heap, or set roster.store.max-size.");
-        }
-    }
-
-    /** What a restore keeps of the present state is written in the newest formats. */
-    private void requireFinalized() {
-        if (DataVersion.NEWEST.isAfter(store.dataVersion())) {
-            throw new UpgradeInProgressException();
         }
     }
 

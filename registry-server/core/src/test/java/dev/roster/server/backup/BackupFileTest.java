@@ -94,7 +94,7 @@ class BackupFileTest {
     }
 
     @Test
-    void restoresNothingDuringAnUpgrade() throws IOException {
+    void restoresNoDataOfTheNewVersionDuringAnUpgrade() throws IOException {
         BackupFile file = BackupFile.check(backup());
 
         try (LocalStore upgrading = new LocalStore(DataVersion.PREVIOUS)) {
