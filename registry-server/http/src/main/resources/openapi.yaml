@@ -7310,6 +7310,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ClusterStatus'}
               example: {member: a, leader: a, term: 3, revision: 4711, members: [{id: a, voter: true, reachable: true}], dataVersion: 8, finalized: true}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}

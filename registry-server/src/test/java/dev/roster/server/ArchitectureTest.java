@@ -33,6 +33,22 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     }
 
     @Test
+    void noFeatureAsksForTheDataVersion() {
+        check(noClasses().that()
+                .resideOutsideOfPackages(in("store.."), in("upgrade"), in("backup"), in("cluster"), in("boot"), in("cli"),
+                        in("doctor"))
+                .should().dependOnClassesThat().haveFullyQualifiedName(in("store.DataVersion"))
+                .because("a feature writes one format, and the package upgrade decides when it may"));
+    }
+
+    @Test
+    void migrationsKnowOnlyTheStore() {
+        check(classes().that().resideInAPackage(in("migration")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("migration"), in("store")))
+                .because("a conversion must keep its meaning when a feature changes"));
+    }
+
+    @Test
     void onlyTheEngineKnowsAtomix() {
         check(noClasses().that().resideOutsideOfPackages(in("store.raft.log"), in("store.raft.transport"),
                 in("store.raft.snapshot"), in("store.raft.consensus"), in("store.raft.compaction"),
@@ -73,7 +89,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
                         in("config.git.jgit"), in("registry.check"), in("registry.index"))
                 .should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        platformAnd(in(part + ".."), in("store"), in("argument"), in("security"),
+                        platformAnd(in(part + ".."), in("store"), in("migration"), in("argument"), in("security"),
                                 "io.micrometer.core..", "dev.roster.routing", "dev.roster.api.secrets"))
                 .because("features change for different reasons; what two of them share is said in the store"));
     }
