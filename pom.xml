@@ -42,27 +42,27 @@
         <module>registry-cli</module>
         <module>admin-ui</module>
         <module>registry-server/parent</module>
-        <module>registry-server/store</module>
-        <module>registry-server/raft</module>
-        <module>registry-server/core</module>
-        <module>registry-server/registry</module>
-        <module>registry-server/formats</module>
-        <module>registry-server/config</module>
-        <module>registry-server/sources</module>
-        <module>registry-server/environments</module>
-        <module>registry-server/rollout</module>
-        <module>registry-server/kv</module>
-        <module>registry-server/feed</module>
-        <module>registry-server/federation</module>
-        <module>registry-server/manifests</module>
-        <module>registry-server/monitoring</module>
-        <module>registry-server/identity</module>
-        <module>registry-server/cloud</module>
-        <module>registry-server/telemetry</module>
-        <module>registry-server/http</module>
-        <module>registry-server/protocols</module>
-        <module>registry-server/etcd</module>
-        <module>registry-server/agent</module>
+        <module>registry-server/foundation/store</module>
+        <module>registry-server/foundation/raft</module>
+        <module>registry-server/foundation/core</module>
+        <module>registry-server/features/registry</module>
+        <module>registry-server/features/formats</module>
+        <module>registry-server/features/config</module>
+        <module>registry-server/features/sources</module>
+        <module>registry-server/features/environments</module>
+        <module>registry-server/cross-feature/rollout</module>
+        <module>registry-server/features/kv</module>
+        <module>registry-server/cross-feature/feed</module>
+        <module>registry-server/cross-feature/federation</module>
+        <module>registry-server/cross-feature/manifests</module>
+        <module>registry-server/cross-feature/monitoring</module>
+        <module>registry-server/integrations/identity</module>
+        <module>registry-server/integrations/cloud</module>
+        <module>registry-server/integrations/telemetry</module>
+        <module>registry-server/edges/http</module>
+        <module>registry-server/edges/protocols</module>
+        <module>registry-server/edges/etcd</module>
+        <module>registry-server/integrations/agent</module>
         <module>registry-server</module>
         <module>registry-test</module>
         <module>kubernetes-controller</module>

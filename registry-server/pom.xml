@@ -313,11 +313,11 @@
             </resource>
             <!-- Describes the protocols' properties to Spring Boot's processor, for which javac does not find these files in a jar. -->
             <resource>
-                <directory>protocols/target/classes/META-INF/spring/configuration-metadata</directory>
+                <directory>edges/protocols/target/classes/META-INF/spring/configuration-metadata</directory>
                 <targetPath>META-INF/spring/configuration-metadata</targetPath>
             </resource>
             <resource>
-                <directory>etcd/target/classes/META-INF/spring/configuration-metadata</directory>
+                <directory>edges/etcd/target/classes/META-INF/spring/configuration-metadata</directory>
                 <targetPath>META-INF/spring/configuration-metadata</targetPath>
             </resource>
         </resources>

@@ -17,10 +17,10 @@ final class PropertyTables {
 
     private PropertyTables() {}
 
-    /** Lists the properties of a module and of the modules directly below it, by prefix. */
+    /** Lists the properties of a module and of the modules in its groups, by prefix. */
     static String of(String module) throws IOException {
         Map<String, JsonNode> properties = new TreeMap<>();
-        try (Stream<Path> folders = Files.walk(ProjectFiles.ROOT.resolve(module), 1)) {
+        try (Stream<Path> folders = Files.walk(ProjectFiles.ROOT.resolve(module), 2)) {
             folders.sorted().map(folder -> folder.resolve(METADATA)).filter(Files::exists)
                     .flatMap(file -> JsonMapper.shared().readTree(file).path("properties").valueStream())
                     .forEach(property -> properties.put(property.path("name").asString(), property));

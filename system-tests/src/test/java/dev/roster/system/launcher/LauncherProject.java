@@ -36,7 +36,7 @@ final class LauncherProject implements AutoCloseable {
             copy("bin/lib/" + part + ".sh");
         }
         for (var module : List.of("registry-api", "registry-client", "registry-cli", "admin-ui", "registry-server",
-                "registry-server/store")) {
+                "registry-server/foundation/store")) {
             write(module + "/src/main/java/Some.java", "class Some {}");
         }
         script("mvnw", """

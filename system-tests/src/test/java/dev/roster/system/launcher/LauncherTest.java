@@ -133,7 +133,7 @@ class LauncherTest {
         project.run("start");
         assertThat(project.builds()).as("a source was removed").isEqualTo(3);
 
-        project.write("registry-server/store/src/main/java/Some.java", "class Some { }");
+        project.write("registry-server/foundation/store/src/main/java/Some.java", "class Some { }");
         project.run("start");
         assertThat(project.builds()).as("a source in a module of the server was changed").isEqualTo(4);
     }

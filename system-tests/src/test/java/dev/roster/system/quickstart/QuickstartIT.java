@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -100,9 +101,9 @@ class QuickstartIT {
 
     /** The server's pom depends on them, so they are published with it. Flattened poms need no parent. */
     private static List<String> serverModules() throws IOException {
-        return Workspace.list(Path.of("..", "registry-server")).stream()
-                .filter(module -> Files.exists(module.resolve("pom.xml")) && !module.endsWith("parent"))
-                .map(module -> "registry-server-" + module.getFileName()).toList();
+        return Pattern.compile("<module>registry-server/[a-z-]+/([a-z]+)<")
+                .matcher(Files.readString(Path.of("..", "pom.xml"))).results()
+                .map(module -> "registry-server-" + module.group(1)).toList();
     }
 
     private static Path file(Path artifact, String ending) throws IOException {

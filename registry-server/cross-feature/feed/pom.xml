@@ -1,0 +1,81 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>dev.roster</groupId>
+        <artifactId>registry-server-parent</artifactId>
+        <version>${revision}</version>
+        <relativePath>../../parent</relativePath>
+    </parent>
+
+    <artifactId>registry-server-feed</artifactId>
+    <name>Roster server: change feed</name>
+    <description>The changes that clients watch, and temporary log levels</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-store</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-registry</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-formats</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-config</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-kv</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-api</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+
+    <profiles>
+        <profile>
+            <id>test-fixtures</id>
+            <activation>
+                <property>
+                    <name>!quick</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>dev.roster</groupId>
+                    <artifactId>registry-server-store</artifactId>
+                    <version>${project.version}</version>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>dev.roster</groupId>
+                    <artifactId>registry-server-core</artifactId>
+                    <version>${project.version}</version>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
+</project>
