@@ -64,6 +64,7 @@
         <module>registry-server/edges/etcd</module>
         <module>registry-server/integrations/agent</module>
         <module>registry-server</module>
+        <module>registry-server/acceptance</module>
         <module>registry-test</module>
         <module>kubernetes-controller</module>
         <module>registry-client-starter</module>

@@ -18,8 +18,6 @@
         <maven.compiler.release>25</maven.compiler.release>
         <!-- Users run it, and write no code against it. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
-        <!-- Tests that share a server run one after the other, and wait a third of the time. -->
-        <forkCount>3</forkCount>
         <!-- Libraries bring these for what the server does not use. Clients in tests need some, so only the executable jar leaves them out.
              Spring Boot's plugin takes no blanks in the list. -->
         <unused.grpc>io.grpc:grpc-context,io.grpc:grpc-util,com.google.api.grpc:proto-google-common-protos,com.google.code.gson:gson</unused.grpc>
@@ -248,19 +246,7 @@
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-starter-webmvc-test</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- An identity provider for the tests. -->
-        <dependency>
-            <groupId>org.springframework.security</groupId>
-            <artifactId>spring-security-oauth2-authorization-server</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- A directory for them. -->
-        <dependency>
-            <groupId>com.unboundid</groupId>
-            <artifactId>unboundid-ldapsdk</artifactId>
+            <artifactId>spring-boot-starter-test</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -269,32 +255,8 @@
             <scope>test</scope>
         </dependency>
         <dependency>
-            <groupId>org.jsoup</groupId>
-            <artifactId>jsoup</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.apache.zookeeper</groupId>
-            <artifactId>zookeeper</artifactId>
-            <version>${zookeeper.version}</version>
-            <scope>test</scope>
-            <exclusions>
-                <!-- The server is to be tested without native libraries that it does not ship. -->
-                <exclusion>
-                    <groupId>io.netty</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
-        <dependency>
-            <groupId>org.apache.zookeeper</groupId>
-            <artifactId>zookeeper-jute</artifactId>
-            <version>${zookeeper.version}</version>
             <scope>test</scope>
         </dependency>
     </dependencies>
@@ -344,33 +306,6 @@
                         <ignoredNonTestScopedDependency>org.springframework*:spring-*</ignoredNonTestScopedDependency>
                     </ignoredNonTestScopedDependencies>
                 </configuration>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <runOrder>alphabetical</runOrder>
-                    <systemPropertyVariables>
-                        <roster.test.jvm>+${surefire.forkNumber}</roster.test.jvm>
-                    </systemPropertyVariables>
-                </configuration>
-            </plugin>
-            <!-- The browser of page tests, which the console's own tests use, too. -->
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>build-helper-maven-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <goals>
-                            <goal>add-test-source</goal>
-                        </goals>
-                        <configuration>
-                            <sources>
-                                <source>../admin-ui/src/browser/java</source>
-                            </sources>
-                        </configuration>
-                    </execution>
-                </executions>
             </plugin>
             <!-- The one class that an old Java can load, to be told that it is too old. -->
             <plugin>
@@ -461,10 +396,6 @@
                     </execution>
                 </executions>
             </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-failsafe-plugin</artifactId>
-            </plugin>
         </plugins>
     </build>
 
@@ -500,13 +431,6 @@
                 </dependency>
                 <dependency>
                     <groupId>dev.roster</groupId>
-                    <artifactId>registry-server-registry</artifactId>
-                    <version>${project.version}</version>
-                    <type>test-jar</type>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>dev.roster</groupId>
                     <artifactId>registry-server-config</artifactId>
                     <version>${project.version}</version>
                     <type>test-jar</type>
@@ -514,49 +438,7 @@
                 </dependency>
                 <dependency>
                     <groupId>dev.roster</groupId>
-                    <artifactId>registry-server-sources</artifactId>
-                    <version>${project.version}</version>
-                    <type>test-jar</type>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>dev.roster</groupId>
                     <artifactId>registry-server-identity</artifactId>
-                    <version>${project.version}</version>
-                    <type>test-jar</type>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>dev.roster</groupId>
-                    <artifactId>registry-server-telemetry</artifactId>
-                    <version>${project.version}</version>
-                    <type>test-jar</type>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>dev.roster</groupId>
-                    <artifactId>registry-server-http</artifactId>
-                    <version>${project.version}</version>
-                    <type>test-jar</type>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>dev.roster</groupId>
-                    <artifactId>registry-server-protocols</artifactId>
-                    <version>${project.version}</version>
-                    <type>test-jar</type>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>dev.roster</groupId>
-                    <artifactId>registry-server-etcd</artifactId>
-                    <version>${project.version}</version>
-                    <type>test-jar</type>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>dev.roster</groupId>
-                    <artifactId>registry-server-agent</artifactId>
                     <version>${project.version}</version>
                     <type>test-jar</type>
                     <scope>test</scope>

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The official TypeScript client calls the tools, with a token that may publish and read secrets. */
 class McpCommandTest extends CommandTest {
-    private static final Path CLIENT = Path.of("../system-tests/mcp");
+    private static final Path CLIENT = Path.of("../../system-tests/mcp");
 
     private @Nullable Process client;
     private int requestId = 1;

@@ -24,7 +24,7 @@ class ServiceListPagesTest extends ConsoleTest {
 
     @Test
     void teachesTheStarterFirstAsTheQuickstartDoes() throws IOException {
-        String quickstart = Files.readString(Path.of("../docs/start/quickstart.md"));
+        String quickstart = Files.readString(Path.of("../../docs/start/quickstart.md"));
         String server = "http://127.0.0.1:" + port();
         signInAsAdmin();
         open("/services");
