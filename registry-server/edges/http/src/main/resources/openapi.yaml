@@ -12679,7 +12679,7 @@ components:
     MemberResponseStatus:
       type: string
       description: A listing includes only what the members that have responded know.
-      enum: [responded, no_response, too_old]
+      enum: [responded, no_response]
     ProtocolListing:
       type: object
       required: [members, protocols, total, clients]

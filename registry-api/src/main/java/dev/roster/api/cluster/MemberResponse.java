@@ -13,8 +13,6 @@ public record MemberResponse(String member, Status status) {
         /** The listing includes what it knows. */
         RESPONDED,
         /** It is unreachable, or did not respond in time. */
-        NO_RESPONSE,
-        /** Its version does not support the request. */
-        TOO_OLD
+        NO_RESPONSE
     }
 }

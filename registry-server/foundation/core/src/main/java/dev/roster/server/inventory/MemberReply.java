@@ -5,6 +5,6 @@ public record MemberReply(String member, Status status) {
 
     /** The result of asking a member. */
     public enum Status {
-        RESPONDED, NO_RESPONSE, TOO_OLD
+        RESPONDED, NO_RESPONSE
     }
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Asks all members for a value, within two seconds. Concurrent callers share the request to a member, because responses
@@ -67,8 +66,7 @@ final class MemberSurvey<T> {
             if (response != null && responded) {
                 values.put(member.id(), response.join());
             }
-            replies.add(new MemberReply(member.id(),
-                    responded ? Status.RESPONDED : isTooOld(member.version()) ? Status.TOO_OLD : Status.NO_RESPONSE));
+            replies.add(new MemberReply(member.id(), responded ? Status.RESPONDED : Status.NO_RESPONSE));
         }
         replies.sort(Comparator.comparing(MemberReply::member));
         return new Result<>(List.copyOf(replies), values);
@@ -81,11 +79,6 @@ final class MemberSurvey<T> {
             all.add(element.get());
         }
         return all;
-    }
-
-    /** An unknown subject fails like a timeout, so only the version shows that a member cannot know the request. */
-    private static boolean isTooOld(@Nullable String version) {
-        return version != null && version.startsWith("0.1.");
     }
 
     private synchronized CompletableFuture<T> request(String member) {

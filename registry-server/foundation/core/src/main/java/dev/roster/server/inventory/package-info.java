@@ -15,8 +15,7 @@
  *     to several members, the newest report counts.
  * <li>Members ask under the subjects {@code inventory/protocols} and {@code inventory/agents}, with an empty request.
  *     Readers ignore bytes after the known fields. Concurrent callers share the request to a member.
- * <li>Every listing names all members with their status. A member is {@code too_old} only if it does not respond and
- *     reports a version of 0.1.
+ * <li>Every listing names all members with their status.
  * <li>What a protocol client reads is kept in the same way, and asked for under {@code inventory/readers} and
  *     {@code inventory/reads}. It stays apart from acknowledgements and delivery reports, so that neither a drain nor a
  *     gray release depends on a client that cannot confirm anything.

@@ -77,14 +77,13 @@ class InventoryTest {
     }
 
     @Test
-    void namesMembersThatDoNotRespondOrAreTooOld() {
-        members.add(new ClusterMember("old", null, true, true, "0.1.0", 2));
+    void namesMembersThatDoNotRespond() {
         members.add(new ClusterMember("unreachable", null, true, false, null, null));
-        peers.silent.addAll(List.of("b", "old"));
+        peers.silent.add("b");
 
         assertThat(a.agents().list(READER, ALL).members()).isEqualTo(a.protocols().list(READER, "", ALL).members())
                 .extracting(MemberReply::status)
-                .containsExactly(Status.RESPONDED, Status.NO_RESPONSE, Status.TOO_OLD, Status.NO_RESPONSE);
+                .containsExactly(Status.RESPONDED, Status.NO_RESPONSE, Status.NO_RESPONSE);
     }
 
     @Test
