@@ -3,7 +3,6 @@ package dev.roster.server.store.raft.consensus;
 import dev.roster.server.store.raft.disk.MemberDirectory;
 import dev.roster.server.store.raft.log.HighWaterMark;
 import dev.roster.server.store.raft.snapshot.SyncedSnapshotStore.Boundary;
-import dev.roster.server.store.raft.transport.ClusterScope;
 import io.atomix.cluster.MemberId;
 import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.protocol.AppendRequest;
@@ -110,7 +109,7 @@ public final class CommittedHistory {
 
     /**
      * Compares this member's history with that of a leader that offers a snapshot, once in its term. Completes on the Raft
-     * thread, when {@link #ignores} has the result. A leader without a handler for the request is trusted.
+     * thread, when {@link #ignores} has the result.
      */
     public CompletableFuture<Void> compareWith(MemberId leader, long term) {
         ClusterCommunicationService service = messages;
@@ -119,9 +118,6 @@ public final class CommittedHistory {
         }
         return service.send(TERMS, new byte[0], Function.identity(),
                 CommittedTerms::decode, leader, INTERVAL.multipliedBy(2))
-                .exceptionallyCompose(error -> error.getCause() instanceof ClusterScope.NoHandlerException
-                        ? CompletableFuture.completedFuture(new CommittedTerms())
-                        : CompletableFuture.failedFuture(error))
                 .thenAcceptAsync(theirs -> judge(leader, term, theirs), raft.getThreadContext());
     }
 

@@ -94,20 +94,11 @@ public final class ClusterScope implements ClusterCommunicationService {
         }
         return messages.<M, R>send(scoped(subject), message, encoder, decoder, to, timeout).exceptionally(error -> {
             Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+            // A member without a handler counts as unreachable: only then do Atomix clients try another member.
             throw new CompletionException(cause instanceof MessagingException.NoRemoteHandler
-                    ? new NoHandlerException(to)
+                    ? new ConnectException(to + " belongs to another cluster, or is not ready yet")
                     : cause);
         });
-    }
-
-    /** Treats a member without a handler as unreachable: only then do Atomix clients try another member. */
-    public static final class NoHandlerException extends ConnectException {
-
-        private static final long serialVersionUID = 1;
-
-        NoHandlerException(MemberId to) {
-            super(to + " belongs to another cluster, or is not ready yet");
-        }
     }
 
     private static <R> CompletableFuture<R> notYet() {
