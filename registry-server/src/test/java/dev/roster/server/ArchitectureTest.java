@@ -35,7 +35,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     @Test
     void noFeatureAsksForTheDataVersion() {
         check(noClasses().that()
-                .resideOutsideOfPackages(in("store.."), in("upgrade"), in("backup"), in("cluster"), in("boot"), in("cli"),
+                .resideOutsideOfPackages(in("store.."), in("upgrade"), in("backup"), in("cluster"), in("boot"),
+                        in("cli"),
                         in("doctor"))
                 .should().dependOnClassesThat().haveFullyQualifiedName(in("store.DataVersion"))
                 .because("a feature writes one format, and the package upgrade decides when it may"));

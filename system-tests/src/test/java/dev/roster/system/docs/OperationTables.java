@@ -20,7 +20,8 @@ final class OperationTables {
 
     static String all() {
         Object yaml = new Yaml().load(
-                ProjectFiles.read(ProjectFiles.ROOT.resolve("registry-server/edges/http/src/main/resources/openapi.yaml")));
+                ProjectFiles
+                        .read(ProjectFiles.ROOT.resolve("registry-server/edges/http/src/main/resources/openapi.yaml")));
         JsonNode document = JsonMapper.shared().valueToTree(yaml);
         Map<String, List<String>> rows = new LinkedHashMap<>();
         document.path("paths").forEachEntry((path, methods) -> methods.forEachEntry((method, operation) -> {
