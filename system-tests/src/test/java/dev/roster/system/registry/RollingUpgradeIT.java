@@ -32,8 +32,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Three members of the last release are upgraded by {@code cluster upgrade} and taken back, under load and with kills at
- * random moments. On each way members of one version follow a leader of the other. Nothing acknowledged is lost,
+ * Three members of the last release are upgraded by {@code cluster upgrade}, taken back, and upgraded for good, under load and
+ * with kills at random moments. The applications have the starter of that release. On each way members of one version follow a leader of the other. Nothing acknowledged is lost,
  * streams tell every change once and in order, a lock has one holder, who sends heartbeats stays, and no call between
  * two applications fails.
  *
@@ -64,6 +64,7 @@ class RollingUpgradeIT {
     void losesNothingOnTheWayThereAndBack() throws Exception {
         ReleasedServer release = ReleasedServer.last();
         Path released = release.jar();
+        Path ordersJar = release.sample("orders");
         int ordersPort = freePort();
         System.out.println("roster.upgrade.seed=" + SEED);
         try (RosterCluster cluster = RosterCluster.start(3, builder -> {
@@ -73,8 +74,8 @@ class RollingUpgradeIT {
         });
                 HttpApi api = new HttpApi(cluster.token());
                 Supervisor supervisor = new Supervisor(cluster, settings, new Random(random.nextLong()));
-                SampleProcess inventory = sample("inventory", freePort(), cluster);
-                SampleProcess orders = sample("orders", ordersPort, cluster)) {
+                SampleProcess inventory = sample(release.sample("inventory"), freePort(), cluster);
+                SampleProcess orders = sample(ordersJar, ordersPort, cluster)) {
             await("orders finds inventory").atMost(PATIENCE).until(() -> orders.get("/orders/book").startsWith("200"));
             List<Follower> followers = follow(cluster, api);
             registerKeptAlive(cluster, api);
@@ -94,6 +95,11 @@ class RollingUpgradeIT {
                     assertThat(versions(cluster, api)).as("back at %s", release)
                             .containsOnly(DataVersion.PREVIOUS.toString());
                 }
+                settings.forEach(member -> member.property("roster.cluster.finalize-after", "5s"));
+                upgrade(cluster, supervisor, publishers, RosterProcessBuilder::ownServerJar);
+                await("the cluster finalizes the upgrade").atMost(PATIENCE)
+                        .until(() -> cluster.client().cluster().status().finalized());
+                publishers.awaitMore();
                 assertThat(heartbeats.missing()).as("instances that were kept alive and are gone").isZero();
             }
             System.out.printf("%d calls between applications, %d failed, the slowest took %d ms%n",
@@ -128,9 +134,9 @@ class RollingUpgradeIT {
         System.out.printf("The longest wait for a publication was %d ms%n", publishers.takeLongestWait().toMillis());
     }
 
-    private SampleProcess sample(String name, int port, RosterCluster cluster) throws IOException {
-        return SampleProcess.start(name, port, cluster.addresses().getFirst(), cluster.token(),
-                Files.createDirectory(directory.resolve(name)),
+    private SampleProcess sample(Path jar, int port, RosterCluster cluster) throws IOException {
+        return SampleProcess.start(jar, port, cluster.addresses().getFirst(), cluster.token(),
+                Files.createTempDirectory(directory, "sample"),
                 Map.of("SPRING_CLOUD_LOADBALANCER_RETRY_ENABLED", "false", "ROSTER_CLIENT_ADDRESSES",
                         cluster.addresses().stream().map(URI::toString).collect(Collectors.joining(","))));
     }
@@ -156,7 +162,7 @@ class RollingUpgradeIT {
         for (int i = 0; i < KEPT_ALIVE; i++) {
             URI member = cluster.addresses().get(i % 3);
             assertThat(api.send(member, "PUT", "/namespaces/default/services/alive/instances/i" + i,
-                    "{\"host\":\"10.0.0.1\",\"port\":8080,\"ttl\":\"PT20S\"}").statusCode()).isEqualTo(201);
+                    "{\"host\":\"127.0.0.1\",\"port\":8080,\"ttl\":\"PT20S\"}").statusCode()).isEqualTo(201);
         }
     }
 

@@ -62,12 +62,22 @@ public enum ReleasedServer {
      *
      * @return its executable jar
      */
-    public synchronized Path jar() {
+    public Path jar() {
         String given = System.getProperty("roster.released.jar");
         if (given != null && this == selected().getLast()) {
             return Path.of(given);
         }
-        Path jar = home().resolve("server-exec.jar");
+        return executable("registry-server", "registry-server");
+    }
+
+    /** Returns the executable jar of {@code orders} or {@code inventory}, which has the starter of this release. */
+    public Path sample(String name) {
+        return executable(name, "config-samples/orders", "config-samples/inventory");
+    }
+
+    /** Returns the jar of the module in the folder {@code name}, after building {@code modules} if it is not there. */
+    private synchronized Path executable(String name, String... modules) {
+        Path jar = home().resolve(name + ".jar");
         try {
             if (!Files.exists(jar)) {
                 if (run(Path.of("."), List.of("git", "cat-file", "-e", this + "^{commit}")) != 0) {
@@ -75,7 +85,7 @@ public enum ReleasedServer {
                             + " 'git fetch --unshallow' brings it. ***%n%n", this);
                     Assumptions.abort("SKIPPED: no commit " + this + " in this clone (docs/operating/tools.md)");
                 }
-                build(jar);
+                build(modules);
             }
             return jar;
         } catch (IOException e) {
@@ -86,7 +96,7 @@ public enum ReleasedServer {
         }
     }
 
-    private void build(Path jar) throws IOException, InterruptedException {
+    private void build(String... modules) throws IOException, InterruptedException {
         Path source = home().resolve("source");
         delete(source);
         Files.createDirectories(source);
@@ -94,7 +104,8 @@ public enum ReleasedServer {
         check(Path.of(".."), List.of("git", "archive", "--format=zip", "--output=" + archive, toString()));
         check(source, List.of("jar", "--extract", "--file", archive.toString()));
         List<String> build = new ArrayList<>(
-                List.of("sh", "./mvnw", "-B", "-q", "-ntp", "-Dquick", "-pl", "registry-server", "-am", "package"));
+                List.of("sh", "./mvnw", "-B", "-q", "-ntp", "-Dquick", "-pl", String.join(",", modules), "-am",
+                        "package"));
         // As Surefire and Failsafe tell it: the build that runs this test may keep its artifacts elsewhere.
         String repository = System.getProperty("localRepository");
         if (repository != null) {
@@ -102,11 +113,14 @@ public enum ReleasedServer {
         }
         long began = System.nanoTime();
         check(source, build);
-        System.out.printf("The server of %s was built in %d s%n", this,
+        System.out.printf("%s of %s: built in %d s%n", List.of(modules), this,
                 Duration.ofNanos(System.nanoTime() - began).toSeconds());
-        try (Stream<Path> built = Files.list(source.resolve("registry-server/target"))) {
-            Path made = built.filter(file -> file.toString().endsWith("-exec.jar")).findFirst().orElseThrow();
-            Files.move(made, jar, StandardCopyOption.ATOMIC_MOVE);
+        for (String module : modules) {
+            try (Stream<Path> built = Files.list(source.resolve(module).resolve("target"))) {
+                Path made = built.filter(file -> file.toString().endsWith("-exec.jar")).findFirst().orElseThrow();
+                Files.move(made, home().resolve(Path.of(module).getFileName() + ".jar"),
+                        StandardCopyOption.ATOMIC_MOVE);
+            }
         }
         delete(source);
         Files.delete(archive);

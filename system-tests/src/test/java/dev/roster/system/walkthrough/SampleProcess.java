@@ -39,10 +39,16 @@ public final class SampleProcess implements AutoCloseable {
     /** Starts it with further variables of its environment. */
     public static SampleProcess start(String name, int port, URI roster, String token, Path directory,
             Map<String, String> environment) throws IOException {
-        Path log = directory.resolve(name + "-" + port + ".log");
+        return start(jar(name + "-sample"), port, roster, token, directory, environment);
+    }
+
+    /** Starts the given build of a sample. */
+    public static SampleProcess start(Path jar, int port, URI roster, String token, Path directory,
+            Map<String, String> environment) throws IOException {
+        Path log = directory.resolve(jar.getFileName() + "-" + port + ".log");
         ProcessBuilder builder = new ProcessBuilder(
                 List.of(ProcessHandle.current().info().command().orElse("java"), "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-jar", jar(name + "-sample").toString(),
+                        "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-jar", jar.toString(),
                         "--server.port=" + port))
                 .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().put("ROSTER_CLIENT_ADDRESSES", roster.toString());
