@@ -35,6 +35,12 @@
             <artifactId>spring-boot-starter-webmvc-test</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Named here, or it would come with the next dependency, which excludes its logging. -->
+        <dependency>
+            <groupId>org.springframework</groupId>
+            <artifactId>spring-core</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- An identity provider for the tests. -->
         <dependency>
             <groupId>org.springframework.security</groupId>
