@@ -22,6 +22,7 @@ final class ServiceRules implements AutoCloseable {
     private final RuleDeliveries deliveries;
     private final CompletableFuture<Boolean> loaded = new CompletableFuture<>();
     private @Nullable ImportedConfig item;
+    private @Nullable ConfigItem applied;
     private volatile RoutingRules current = RoutingRules.NONE;
 
     ServiceRules(String service, RuleDeliveries deliveries) {
@@ -75,10 +76,15 @@ final class ServiceRules implements AutoCloseable {
         }
     }
 
-    private boolean apply(ConfigState state) {
+    /** Returns whether the state is valid, and now in force. */
+    boolean apply(ConfigState state) {
         ConfigItem document = state.item();
         try {
-            current = document == null ? RoutingRules.NONE : RulesDocument.read(document);
+            // The first version arrives twice, and new rules would start each round robin anew.
+            if (!Objects.equals(document, applied)) {
+                current = document == null ? RoutingRules.NONE : RulesDocument.read(document);
+                applied = document;
+            }
             deliveries.received(state, null);
             return true;
         } catch (IllegalArgumentException e) {
