@@ -106,7 +106,8 @@ class SsoUpgradeIT {
 
         assertThat(tokenIds()).hasSizeGreaterThan(4).isEqualTo(tokens);
         assertThat(api.identity(api.issueToken(basic("bob", PASSWORD)))).isEqualTo("bob@ldap editor");
-        assertThat(api.call("GET", "/audit", admin, "").toString()).contains("test user@ldap");
+        SOON.alias("the last entries are chained").untilAsserted(
+                () -> assertThat(api.call("GET", "/audit", admin, "").toString()).contains("test user@ldap"));
         assertThat(api.identity(token)).isEqualTo("test user@ldap editor");
         review.approveAndPublish(reviewer);
     }
