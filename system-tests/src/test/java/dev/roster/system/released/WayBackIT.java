@@ -66,6 +66,9 @@ class WayBackIT {
             assertThatThrownBy(() -> cluster.client().api().tell(ApiCall.put("/namespaces/other/git")
                     .body(Map.of("url", repository.url())))).hasMessageContaining("upgrade-in-progress");
             repository.commit(Map.of("orders.properties", "a=2"));
+            await().atMost(PATIENCE).untilAsserted(
+                    () -> assertThat(StoredState.ask(first.address(), token, GIT).toString())
+                            .contains("waits until the cluster's upgrade is finalized"));
             assertThat(rollbackHook(released, cluster).exitCode()).as("before the upgrade is finalized").isZero();
 
             String[] finalize = {"cluster", "finalize", "--url=" + first.address(),

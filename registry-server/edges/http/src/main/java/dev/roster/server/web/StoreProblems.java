@@ -62,8 +62,8 @@ final class StoreProblems implements ProblemMapping<StoreException> {
                             + ". Nothing was changed. Delete data, or ask an admin to purge history or add memory; see docs/operating/recovery.md")
                     .withRetryAfter(e.retryAfter());
             case UpgradeInProgressException e -> ProblemReport.of(ProblemKind.UPGRADE_IN_PROGRESS,
-                    "This change needs the data format of the new release. Nothing was changed. Use a member of the"
-                            + " previous release, or finish the upgrade; see docs/operating/upgrade.md")
+                    "This change needs the data format of the new release. Nothing was changed. Finalize the"
+                            + " upgrade, or use a member of the previous release if one is left; see docs/operating/upgrade.md")
                     .withRetryAfter(e.retryAfter());
             case StoreUnavailableException e -> ProblemReport
                     .of(ProblemKind.NO_LEADER, "The members are electing a leader; nothing was changed")

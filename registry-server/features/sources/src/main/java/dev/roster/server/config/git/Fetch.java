@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the namespace is not in sync with the branch, null if it is
  */
 public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
+    /** A reason, and no cause of its own, because members of the previous release must be able to read it. */
+    static final String WAITS_FOR_UPGRADE = "The commit waits until the cluster's upgrade is finalized";
     private static final int VERSION = 1;
 
     /** The cause of a failure. The names are persisted: add, never rename. */
@@ -81,6 +83,10 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
     boolean isOutdated(ReadView view, NamespaceName namespace) {
         return RestoreMark.read(view).revision() > asOf || view.find(GitKeys.request(namespace))
                 .filter(request -> request.modified().value() > asOf).isPresent();
+    }
+
+    boolean waitsForUpgrade() {
+        return failure != null && failure.reason().equals(WAITS_FOR_UPGRADE);
     }
 
     /** Returns the operation that requests a fetch. Repeated requests are served by one fetch. */

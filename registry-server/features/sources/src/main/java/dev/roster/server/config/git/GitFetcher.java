@@ -36,6 +36,7 @@ import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.StoreException.StoreFullException;
+import dev.roster.server.store.StoreException.UpgradeInProgressException;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -168,12 +169,22 @@ public final class GitFetcher {
                             Stream.of(broken, difference.losses(), difference.additions()).flatMap(List::stream)
                                     .toList()));
                 }
+                requireWritable(head);
                 warn(publishWhatFits(branch, difference));
                 return Optional.of("published");
             } catch (FailedException e) {
                 return fail(e.failure());
             } catch (OvertakenException e) {
                 return Optional.empty();
+            }
+        }
+
+        private void requireWritable(Commit head) {
+            try {
+                store.requireWritable(GitKeys.applied(namespace));
+            } catch (UpgradeInProgressException e) {
+                var _ = fail(new Failure(Cause.REFUSED, head, Fetch.WAITS_FOR_UPGRADE, List.of()));
+                throw e;
             }
         }
 
@@ -263,7 +274,6 @@ public final class GitFetcher {
         }
 
         private boolean commit(Commit head, Difference difference) {
-            store.requireWritable(GitKeys.applied(namespace));
             List<Operation> further = new ArrayList<>(difference.tracking());
             further.addAll(applied(head, clock.instant(), difference).store(namespace));
             further.add(ended(difference.failure()));

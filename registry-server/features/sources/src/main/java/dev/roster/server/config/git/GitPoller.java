@@ -99,7 +99,7 @@ public final class GitPoller {
     }
 
     private boolean isDue(ReadView view, NamespaceName namespace, @Nullable Fetch last) {
-        return last == null || last.isOutdated(view, namespace)
+        return last == null || last.waitsForUpgrade() || last.isOutdated(view, namespace)
                 || hasPassed(GitSource.get(view, namespace).settings().pollInterval(), last.at());
     }
 
@@ -117,7 +117,6 @@ public final class GitPoller {
                 log.debug("Namespace {} was not fetched: {}", namespace, e.getMessage());
             } catch (UpgradeInProgressException e) {
                 resting.put(namespace, clock.instant());
-                log.info("The new commit of namespace {} waits until the upgrade is finalized", namespace);
             } catch (RuntimeException e) {
                 // Top of the thread: nothing above handles this.
                 resting.put(namespace, clock.instant());
