@@ -7318,6 +7318,31 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/cluster/finalize/postpone:
+    post:
+      operationId: postponeFinalizing
+      tags: [cluster]
+      summary: Postpone finalizing an upgrade
+      description: >-
+        Keeps this member from finalizing the upgrade by itself, until the time has passed or it restarts. The time replaces any that was
+        given before. Call every member, since any of them can become the leader. Role admin.
+      parameters:
+        - {name: seconds, in: query, description: 'For how long; 0 ends the postponement', schema: {type: integer, minimum: 0, maximum: 86400, default: 600}}
+      responses:
+        '200':
+          description: The cluster afterwards
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClusterStatus'}
+              example: {member: a, leader: a, term: 3, revision: 4711, members: [{id: a, voter: true, reachable: true}], dataVersion: 7, finalized: false}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/cluster/notifications:
     get:
       operationId: getNotifications

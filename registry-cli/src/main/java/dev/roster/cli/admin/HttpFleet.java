@@ -136,6 +136,17 @@ final class HttpFleet implements RollingUpgrade.Fleet {
     }
 
     @Override
+    public void postponeFinalizing(String member, Duration time) throws Refused, InterruptedException {
+        long seconds = Math.min(time.toSeconds(), Duration.ofDays(1).toSeconds());
+        Answer answer = send(member,
+                request(member, "/api/v1/cluster/finalize/postpone?seconds=" + seconds).POST(BodyPublishers.noBody()));
+        // The previous release has no such request, and never finalizes by itself.
+        if (answer.statusCode() != 404) {
+            accepted(member, answer);
+        }
+    }
+
+    @Override
     public void restart(String member) throws Refused, InterruptedException {
         String command = restart.replace("{member}", member).replace("{host}", host(address(member)));
         Process process;
@@ -179,7 +190,10 @@ final class HttpFleet implements RollingUpgrade.Fleet {
     }
 
     private String accepted(String member, HttpRequest.Builder request) throws Refused, InterruptedException {
-        Answer answer = send(member, request);
+        return accepted(member, send(member, request));
+    }
+
+    private static String accepted(String member, Answer answer) throws Refused {
         if (answer.statusCode() == 404 && answer.uri().getPath().startsWith(ACTUATOR)) {
             throw new Refused(member + " has nothing at " + answer.uri() + ". Give --management-port=… if it has"
                     + " management.server.port, and leave 'metrics' among the endpoints that it exposes.");

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts the members of a cluster one at a time, the leader last and after a leadership transfer. A member is
- * restarted only when all are healthy, so a failure takes down at most one. Uses only requests that the previous release
- * supports, so it can also downgrade. Single use, not thread-safe.
+ * restarted only when all are healthy, so a failure takes down at most one. It can also downgrade, so the
+ * cluster must not finalize an upgrade while it runs. Single use, not thread-safe.
  */
 final class RollingUpgrade {
     private static final Duration POLL = Duration.ofMillis(500);
@@ -39,6 +39,7 @@ final class RollingUpgrade {
     private final List<String> members;
     private final Set<String> done;
     private final Map<String, Seen> seen = new HashMap<>();
+    private int restarted;
 
     /** Access to the members, and the clock. */
     interface Fleet {
@@ -48,6 +49,9 @@ final class RollingUpgrade {
 
         /** Asks the leader to hand over. */
         void handOver(String leader, String successor) throws Refused, InterruptedException;
+
+        /** Keeps a member from finalizing the upgrade by itself for a time; zero ends that. */
+        void postponeFinalizing(String member, Duration time) throws Refused, InterruptedException;
 
         /** Restarts a member; may return before it has stopped or started. */
         void restart(String member) throws Refused, InterruptedException;
@@ -100,6 +104,7 @@ final class RollingUpgrade {
         }
         say.accept(member + " restarts");
         fleet.restart(member);
+        restarted++;
         awaitWell(Map.of(), plan.timeout(), Duration.ZERO);
     }
 
@@ -114,9 +119,10 @@ final class RollingUpgrade {
     /** Returns the final summary. */
     String run() throws Refused, InterruptedException {
         begin();
-        int restarted = 0;
         for (Optional<String> next = next(); next.isPresent(); next = next()) {
+            requireReadableData();
             try {
+                postponeFinalizing(longestStep());
                 upgrade(next.get());
             } catch (Refused e) {
                 throw new Refused(
@@ -126,6 +132,7 @@ final class RollingUpgrade {
             restarted++;
         }
         if (Boolean.FALSE.equals(of(leader()).status().finalized())) {
+            postponeFinalizing(Duration.ZERO);
             say.accept("The leader saves a backup and finalizes the upgrade once all members have been healthy for a"
                     + " while. 'bin/roster members' shows when it is done.");
         }
@@ -140,6 +147,8 @@ final class RollingUpgrade {
             }
         }
         try {
+            awaitWell(Map.of(), AT_FIRST, Duration.ZERO);
+            postponeFinalizing(longestStep());
             // A single poll detects neither a lagging member nor one that has just restarted.
             Duration watched = plan.settle().plus(POLL);
             awaitWell(Map.of(), AT_FIRST.plus(watched), watched);
@@ -168,12 +177,28 @@ final class RollingUpgrade {
                 .min(Comparator.comparing((String member) -> member.equals(leader())).thenComparing(this::votes));
     }
 
-    private void upgrade(String member) throws Refused, InterruptedException {
-        if (Boolean.TRUE.equals(of(member).status().finalized())
-                && isEarlierSeries(plan.version(), of(member).self().version())) {
-            throw new Refused("the upgrade is finalized, so " + plan.version() + " could not open its data."
-                    + " To go back, restore a backup; see docs/operating/upgrade.md.");
+    /** The command and the member's start may each take the whole timeout. */
+    private Duration longestStep() {
+        return plan.timeout().multipliedBy(2).plus(plan.settle()).plus(AT_FIRST);
+    }
+
+    private void postponeFinalizing(Duration time) throws Refused, InterruptedException {
+        for (String member : members) {
+            if (Boolean.FALSE.equals(of(member).status().finalized())) {
+                fleet.postponeFinalizing(member, time);
+            }
         }
+    }
+
+    private void requireReadableData() throws Refused {
+        if (seen.values().stream().anyMatch(one -> Boolean.TRUE.equals(one.status().finalized())
+                && isEarlierSeries(plan.version(), one.self().version()))) {
+            throw new Refused("No member is restarted: the upgrade is finalized, so " + plan.version()
+                    + " could not open the data. To go back, restore a backup; see docs/operating/upgrade.md.");
+        }
+    }
+
+    private void upgrade(String member) throws Refused, InterruptedException {
         relieve(member);
         long began = fleet.nanoTime();
         Map<String, String> replaced = Map.of(member, of(member).process());
@@ -253,12 +278,12 @@ final class RollingUpgrade {
         // Under load no member is ever level with the leader: each must reach the highest revision of the last poll.
         long revision = seen.values().stream().mapToLong(last -> last.status().revision()).max().orElse(0);
         // Poll all members first, so that an unreachable one is reported before the others' complaints about it.
-        List<String> restarted = new ArrayList<>();
+        List<String> started = new ArrayList<>();
         for (String member : members) {
             Seen now = fleet.look(member);
             Seen last = seen.put(member, now);
             if (last != null && !last.process().equals(now.process())) {
-                restarted.add(member);
+                started.add(member);
             }
         }
         for (String member : members) {
@@ -273,8 +298,8 @@ final class RollingUpgrade {
         for (String member : members) {
             check(of(member).status(), revision);
         }
-        if (!restarted.isEmpty()) {
-            throw new Refused(restarted.get(0) + " has just started again; its log says why it ended.");
+        if (!started.isEmpty()) {
+            throw new Refused(started.get(0) + " has just started again; its log says why it ended.");
         }
     }
 

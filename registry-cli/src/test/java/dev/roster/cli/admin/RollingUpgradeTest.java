@@ -34,6 +34,7 @@ class RollingUpgradeTest {
         private long lag;
         private boolean ready = true;
         private boolean crashes;
+        private long postponedUntil;
     }
 
     private static final class Fake implements RollingUpgrade.Fleet {
@@ -75,6 +76,11 @@ class RollingUpgradeTest {
             }
             steps.add(from + " to " + successor);
             leader = successor;
+        }
+
+        @Override
+        public void postponeFinalizing(String name, Duration time) {
+            members.get(name).postponedUntil = millis + time.toMillis();
         }
 
         @Override
@@ -140,16 +146,28 @@ class RollingUpgradeTest {
         assertThatThrownBy(() -> upgrade.repair("c")).hasMessageContaining("c is ready");
 
         upgrade.repair("b");
-        upgrade.run();
 
+        assertThat(upgrade.run()).startsWith("Restarted 3 of 3");
         assertThat(fleet.steps).containsExactly("b", "c", "a to b", "a");
+    }
+
+    @Test
+    void keepsEveryMemberFromFinalizingUntilTheLastCommandHasEnded() throws Exception {
+        fleet.program = unused -> {
+            fleet.millis += TIMEOUT.toMillis();
+            assertThat(fleet.members.values()).allMatch(member -> member.postponedUntil > fleet.millis);
+        };
+
+        assertThat(run(ANY)).startsWith("Restarted 3 of 3");
+        assertThat(fleet.members.values()).allMatch(member -> member.postponedUntil <= fleet.millis);
     }
 
     @Test
     void restartsNoMemberWithAReleaseThatCannotOpenTheData() {
         fleet.finalized = true;
 
-        assertThatThrownBy(() -> run(to("0.10.3"))).hasMessageContaining("the upgrade is finalized");
+        assertThatThrownBy(() -> run(to("0.10.3"))).hasMessageContaining("the upgrade is finalized")
+                .hasMessageNotContaining("previous version");
         assertThat(fleet.steps).isEmpty();
     }
 

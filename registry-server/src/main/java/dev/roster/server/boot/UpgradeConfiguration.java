@@ -26,8 +26,16 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class UpgradeConfiguration {
     @Bean
-    StartingVersion startingVersion(Store store) {
-        return new StartingVersion(store, message -> new HaltOnFatal().halt(message));
+    UpgradeBackup upgradeBackup(Backups backups, AtomixReplicator replicator, DataDirectory data) {
+        LongSupplier stateBytes = replicator.stateMachine()::bytes;
+        StagingDirectory staging = new StagingDirectory(data.scratch("upgrade"),
+                ScheduledBackupConfiguration.sparedDisk(data, stateBytes), ScratchStore::restore);
+        return new UpgradeBackup(backups, staging, stateBytes, data.path());
+    }
+
+    @Bean
+    StartingVersion startingVersion(Store store, UpgradeBackup backup) {
+        return new StartingVersion(store, backup, message -> new HaltOnFatal().halt(message));
     }
 
     @Bean
@@ -39,13 +47,10 @@ class UpgradeConfiguration {
     }
 
     @Bean
-    UpgradeFinalizer upgradeFinalizer(Store store, ClusterView cluster, Backups backups, AtomixReplicator replicator,
-            DataDirectory data, AuditLog audit, RosterProperties properties, InstantSource clock) {
-        LongSupplier stateBytes = replicator.stateMachine()::bytes;
-        StagingDirectory staging = new StagingDirectory(data.scratch("upgrade"),
-                ScheduledBackupConfiguration.sparedDisk(data, stateBytes), ScratchStore::restore);
-        return new UpgradeFinalizer(store, cluster, new UpgradeBackup(backups, staging, stateBytes, data.path()), audit,
-                properties.cluster().finalizeAfter(), replicator::isRollingBack, clock);
+    UpgradeFinalizer upgradeFinalizer(Store store, ClusterView cluster, UpgradeBackup backup,
+            AtomixReplicator replicator, AuditLog audit, RosterProperties properties, InstantSource clock) {
+        return new UpgradeFinalizer(store, cluster, backup, audit, properties.cluster().finalizeAfter(),
+                replicator::isRollingBack, clock);
     }
 
     @Bean

@@ -13,31 +13,34 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** The backup that a member saves before it finalizes an upgrade. The previous release can restore it. */
+/** The backups that a member saves before it raises the data version. The release that wrote the data can restore them. */
 public final class UpgradeBackup {
-    /** The name of the file in the data directory. */
+    /** The file in the data directory that is saved when the upgrade is finalized. */
     public static final String FILE = "before-upgrade.backup";
+    /** The one that is saved at the first start on data from before the previous release. */
+    static final String FILE_OF_OLDER_DATA = "before-first-start.backup";
 
     private final Backups backups;
     private final StagingDirectory staging;
     private final LongSupplier stateBytes;
-    private final Path file;
+    private final Path dataDirectory;
 
     /** @param staging on the disk of the data directory */
     public UpgradeBackup(Backups backups, StagingDirectory staging, LongSupplier stateBytes, Path dataDirectory) {
         this.backups = backups;
         this.staging = staging;
         this.stateBytes = stateBytes;
-        this.file = dataDirectory.resolve(FILE);
+        this.dataDirectory = dataDirectory;
     }
 
-    /** Returns the file, or nothing if another member has finalized the upgrade meanwhile. */
-    Optional<Path> save() throws IOException {
+    /** Returns the file, or nothing if another member has raised the version meanwhile. */
+    Optional<Path> saveBefore(DataVersion next) throws IOException {
+        Path file = dataDirectory.resolve(next.equals(DataVersion.NEWEST) ? FILE : FILE_OF_OLDER_DATA);
         try (Draft draft = staging.draft(stateBytes.getAsLong())) {
             try (OutputStream output = Files.newOutputStream(draft.path())) {
                 backups.begin().writeTo(output);
             }
-            if (BackupFile.check(draft.path()).contents().dataVersion().isAfter(DataVersion.PREVIOUS)) {
+            if (!next.isAfter(BackupFile.check(draft.path()).contents().dataVersion())) {
                 return Optional.empty();
             }
             AtomicFile.move(draft.path(), file);

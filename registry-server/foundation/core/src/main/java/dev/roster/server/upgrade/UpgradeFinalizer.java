@@ -46,6 +46,7 @@ public final class UpgradeFinalizer {
     private final BooleanSupplier rollingBack;
     private final InstantSource clock;
     private @Nullable Instant healthySince;
+    private volatile Instant postponedUntil = Instant.MIN;
 
     /**
      * @param delay how long all members must have been healthy on this release
@@ -62,11 +63,20 @@ public final class UpgradeFinalizer {
         this.clock = clock;
     }
 
+    /** Keeps this member from finalizing by itself for a time, which replaces any that was given before. */
+    public void postpone(Duration time) {
+        postponedUntil = clock.instant().plus(time);
+    }
+
+    private boolean isPostponed() {
+        return rollingBack.getAsBoolean() || clock.instant().isBefore(postponedUntil);
+    }
+
     /** Finalizes the upgrade if the time has come. Every member calls it about once a second; only the leader acts. */
     public synchronized void round() {
         ClusterState state = cluster.state();
         if (!store.dataVersion().equals(DataVersion.PREVIOUS) || !state.isLedByMember() || !state.isReady()
-                || rollingBack.getAsBoolean() || obstacle(state, false).isPresent()) {
+                || isPostponed() || obstacle(state, false).isPresent()) {
             healthySince = null;
             return;
         }
@@ -76,7 +86,7 @@ public final class UpgradeFinalizer {
         }
         healthySince = null;
         try {
-            finalizeNow(true, false).ifPresent(file -> audit.record(ITSELF, "cluster.finalize",
+            finalizeUnless(this::isPostponed, true, false).ifPresent(file -> audit.record(ITSELF, "cluster.finalize",
                     Map.of("backup", state.member() + ":" + file), AuditLog.DONE));
         } catch (ProblemException e) {
             log.warn("The upgrade is not finalized. {}", e.report().detail());
@@ -91,16 +101,23 @@ public final class UpgradeFinalizer {
      * @return the backup, if it has saved one
      */
     public synchronized Optional<Path> finalizeNow(boolean withBackup, boolean skipUnhealthy) {
+        return finalizeUnless(() -> false, withBackup, skipUnhealthy);
+    }
+
+    private Optional<Path> finalizeUnless(BooleanSupplier postponed, boolean withBackup, boolean skipUnhealthy) {
         Outcome.await(store.linearizableView());
         if (cluster.state().isFinalized()) {
             return Optional.empty();
         }
         requireNoObstacle(skipUnhealthy);
         try {
-            Optional<Path> saved = withBackup ? backup.save() : Optional.empty();
+            Optional<Path> saved = withBackup ? backup.saveBefore(DataVersion.NEWEST) : Optional.empty();
             try {
                 // A backup takes a while, in which an operator may have begun to go back.
                 requireNoObstacle(skipUnhealthy);
+                if (postponed.getAsBoolean()) {
+                    throw conflict("It has been postponed");
+                }
                 Outcome.await(store.agreeOn(DataVersion.NEWEST, skipUnhealthy));
             } catch (ProblemException | DataVersionUnknownException e) {
                 // It would later be taken for the backup of a finalized upgrade.

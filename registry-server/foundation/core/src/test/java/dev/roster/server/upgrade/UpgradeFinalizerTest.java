@@ -111,6 +111,18 @@ class UpgradeFinalizerTest {
     }
 
     @Test
+    void waitsWhileItIsPostponedAlsoIfThatHappensDuringTheBackup() {
+        disk = (_, _) -> finalizer.postpone(DELAY.multipliedBy(3));
+        assertThat(isFinalizedAfter(DELAY)).isFalse();
+        assertThat(data).isEmptyDirectory();
+
+        disk = Disk.UNGUARDED;
+        assertThat(isFinalizedAfter(DELAY)).isFalse();
+        finalizer.postpone(Duration.ZERO);
+        assertThat(isFinalizedAfter(DELAY)).isTrue();
+    }
+
+    @Test
     void goesWithoutABackupOnlyIfItIsToldTo() {
         disk = (_, _) -> {
             throw new IOException("The disk is full");

@@ -3,6 +3,7 @@ package dev.roster.server.api.cluster;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.MemberUsage;
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.UsageSurvey;
@@ -12,6 +13,7 @@ import dev.roster.server.upgrade.UpgradeFinalizer;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
+import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -57,6 +59,18 @@ final class ClusterController {
         ClusterStatus status = status(ReadOptions.LOCAL);
         AuditContext.note("data version", Integer.toString(before), String.valueOf(status.dataVersion()));
         return status;
+    }
+
+    @PostMapping("/api/v1/cluster/finalize/postpone")
+    @RequiresRole(Role.ADMIN)
+    @Audited("cluster.postpone-finalizing")
+    ClusterStatus postponeFinalizing(@RequestParam(defaultValue = "600") int seconds) {
+        if (seconds < 0 || seconds > Duration.ofDays(1).toSeconds()) {
+            throw new InvalidArgumentException("seconds", Integer.toString(seconds), "a number from 0 to 86400");
+        }
+        finalizer.postpone(Duration.ofSeconds(seconds));
+        AuditContext.note("postponed at " + cluster.state().member(), "", seconds + " s");
+        return status(ReadOptions.LOCAL);
     }
 
     @GetMapping("/api/v1/cluster/usage")
