@@ -12582,6 +12582,7 @@ components:
           description: Newest data version that all members have agreed to write
         finalized: {type: boolean, description: False after an upgrade until it is finalized; absent while the member catches up}
         disagreement: {type: string, description: A difference between the members' data for which no majority agrees}
+        finalizesAt: {type: string, format: date-time, description: 'When the upgrade finalizes itself if all members stay healthy, by this member''s settings'}
     ClusterMember:
       type: object
       required: [id, voter, reachable]

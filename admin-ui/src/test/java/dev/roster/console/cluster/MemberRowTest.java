@@ -16,7 +16,7 @@ class MemberRowTest {
 
     @Test
     void putsWhoIsAwayFirstAndOffersNothingThatCostsTheMajority() {
-        List<MemberRow> rows = MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, members, null, null, null),
+        List<MemberRow> rows = MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, members, null, null, null, null),
                 List.of());
 
         assertThat(rows).extracting(row -> row.member().id() + " " + row.task() + " " + row.changes())
@@ -28,7 +28,7 @@ class MemberRowTest {
         List<Member> three = List.of(members.get(0), members.get(1),
                 new Member("c", null, true, true, null, 1, true, null, null));
 
-        assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, three, null, null, null), List.of()))
+        assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, three, null, null, null, null), List.of()))
                 .extracting(row -> row.member().id() + " " + row.stalled() + " " + row.changes())
                 .containsExactly("c true [REMOVE]", "b false []", "a false [LEAD]");
         assertThat(Quorum.of(three).outlook()).isEqualTo("tight");
@@ -36,7 +36,7 @@ class MemberRowTest {
 
     @Test
     void offersNothingWithoutALeader() {
-        assertThat(MemberRow.of(new ClusterStatus(null, "a", null, 1, 1, members, null, null, null), List.of()))
+        assertThat(MemberRow.of(new ClusterStatus(null, "a", null, 1, 1, members, null, null, null, null), List.of()))
                 .flatExtracting(MemberRow::changes).isEmpty();
     }
 
@@ -51,7 +51,7 @@ class MemberRowTest {
         List<Member> all = List.of(new Member("0", null, false, true, null, 6, false, true, null), members.get(0),
                 members.get(1));
 
-        assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, all, null, null, null), List.of())).last()
+        assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, all, null, null, null, null), List.of())).last()
                 .extracting(row -> row.task() + " " + row.changes()).isEqualTo("replica [REMOVE]");
     }
 }

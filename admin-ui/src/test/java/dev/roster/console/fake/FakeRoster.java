@@ -77,7 +77,7 @@ public final class FakeRoster implements Gateway {
         this.clock = clock;
         addUser("admin", Role.ADMIN, "correct horse battery");
         setCluster(new ClusterStatus(null, "member-1", "member-1", 1, 1,
-                List.of(new ClusterStatus.Member("member-1", "127.0.0.1:7401", true, true)), null, null, null));
+                List.of(new ClusterStatus.Member("member-1", "127.0.0.1:7401", true, true)), null, null, null, null));
         respond("GET /namespaces/*/key-trees", new KeyTrees(1, List.of()));
         respond("GET /namespaces/*/recent-changes", new RecentChanges(1, Instant.EPOCH, List.of()));
         respond("GET /namespaces/*/activity", new Activity(1, Instant.EPOCH, List.of(), null, null));

@@ -34,7 +34,7 @@ class OverviewTest extends PageTest {
                 List.of(new ClusterStatus.Member("member-1", "10.0.0.1:7401", true, true),
                         new ClusterStatus.Member("member-2", "10.0.0.2:7401", true, true),
                         new ClusterStatus.Member("member-3", "10.0.0.3:7401", true, false)),
-                1, null, null));
+                1, null, null, null));
 
         browser.signIn("reader");
 
@@ -50,7 +50,7 @@ class OverviewTest extends PageTest {
         server.setCluster(new ClusterStatus(null, "member-1", "member-1", 7, 4711,
                 List.of(new ClusterStatus.Member("member-1", null, true, true, null, null, false, null, null),
                         new ClusterStatus.Member("member-2", null, true, true, null, null, true, null, null)),
-                null, null, null));
+                null, null, null, null));
 
         browser.signIn("reader");
 
@@ -63,7 +63,7 @@ class OverviewTest extends PageTest {
     @Test
     void warnsWhenNobodyLeads() {
         server.setCluster(new ClusterStatus("0c8d9f61-3b3c-4f0e-9a55-6f1b2f9f3d10", "member-1", null, 8, 1,
-                List.of(new ClusterStatus.Member("member-1", "10.0.0.1:7401", true, true)), null, null, null));
+                List.of(new ClusterStatus.Member("member-1", "10.0.0.1:7401", true, true)), null, null, null, null));
 
         browser.signIn("reader");
 

@@ -1,5 +1,6 @@
 package dev.roster.api.cluster;
 
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param finalized false after an upgrade, until it is finalized; null from a member
  *     that has not caught up
  * @param disagreement a difference between the members' data for which no majority agrees, or null
+ * @param finalizesAt when the upgrade finalizes itself if all members stay healthy, by the responding member's
+ *     settings; null if nothing is due
  */
 public record ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
         List<Member> members, @Nullable Integer dataVersion, @Nullable Boolean finalized,
-        @Nullable String disagreement) {
+        @Nullable String disagreement, @Nullable Instant finalizesAt) {
 
     public ClusterStatus {
         members = List.copyOf(members);

@@ -6,6 +6,8 @@ import dev.roster.cli.command.Refused;
 import dev.roster.cli.connection.ServerConnection;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -60,6 +62,18 @@ public final class MembersCommand implements Callable<String> {
         return table(server.call("PUT", "/api/v1/cluster/leader", JSON.writeValueAsString(new MemberRequest(member))));
     }
 
+    /** Returns a line break and how long the way back stays open; nothing unless an upgrade is to be finalized. */
+    static String pendingUpgrade(ClusterStatus status) {
+        if (!Boolean.FALSE.equals(status.finalized())) {
+            return "";
+        }
+        Instant due = status.finalizesAt();
+        return due == null
+                ? "\nThe upgrade is not finalized: see 'bin/roster cluster finalize --help'."
+                : "\nThe upgrade finalizes itself at " + due.truncatedTo(ChronoUnit.SECONDS)
+                        + ". After that, going back means restoring a backup; see docs/operating/upgrade.md.";
+    }
+
     /** Formats the members in a response as a table. */
     static String table(InputStream answer) throws IOException {
         ClusterStatus status;
@@ -71,9 +85,7 @@ public final class MembersCommand implements Callable<String> {
                 member.id().equals(status.leader()) ? "leader" : role(member),
                 version(member), trouble(member)).stripTrailing())
                 .collect(Collectors.joining("\n"));
-        String pending = Boolean.FALSE.equals(status.finalized())
-                ? "\nThe upgrade is not finalized: see 'bin/roster cluster finalize --help'."
-                : "";
+        String pending = pendingUpgrade(status);
         if (status.disagreement() != null) {
             pending += "\nMembers have different data, and no majority agrees: " + status.disagreement();
         }

@@ -126,18 +126,20 @@ final class RollingUpgrade {
                 upgrade(next.get());
             } catch (Refused e) {
                 throw new Refused(
-                        "Stopped at " + next.get() + ": " + e.getMessage() + "\n" + whereItStands(next.get()));
+                        "Stopped at " + next.get() + ": " + e.getMessage() + "\n" + whereItStands(next.get())
+                                + pendingUpgrade());
             }
             done.add(next.get());
             restarted++;
         }
-        if (Boolean.FALSE.equals(of(leader()).status().finalized())) {
-            postponeFinalizing(Duration.ZERO);
-            say.accept("The leader saves a backup and finalizes the upgrade once all members have been healthy for a"
-                    + " while. 'bin/roster members' shows when it is done.");
-        }
+        postponeFinalizing(Duration.ZERO);
+        awaitWell(Map.of(), plan.timeout(), Duration.ZERO);
         return "Restarted " + restarted + " of " + members.size() + " members. All are healthy, and " + leader()
-                + " leads.";
+                + " leads." + pendingUpgrade();
+    }
+
+    private String pendingUpgrade() {
+        return MembersCommand.pendingUpgrade(of(leader()).status());
     }
 
     private void begin() throws Refused, InterruptedException {
@@ -328,8 +330,9 @@ final class RollingUpgrade {
         String left = members.stream().filter(member -> !done.contains(member) && !member.equals(failed))
                 .collect(Collectors.joining(", "));
         return "Done: " + (done.isEmpty() ? "none" : String.join(", ", done)) + ". Not touched: "
-                + (left.isEmpty() ? "none" : left) + ". Members of two versions work together. Repair " + failed
-                + ", or start its previous version; then run this again"
+                + (left.isEmpty() ? "none" : left) + ". If " + failed
+                + " is down, repair it or start its previous version."
+                + " Then run this again"
                 + (done.isEmpty() ? "." : " with --skip=" + String.join(",", done) + ".");
     }
 

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** What an upgrade asks of a member, and how it runs the operator's command. Real members are in {@code RollingUpgradeIT}. */
 class HttpFleetTest {
     private static final ClusterStatus A = new ClusterStatus("id", "a", "a", 1, 7,
-            List.of(new ClusterStatus.Member("a", "127.0.0.1:7401", true, true)), null, null, null);
+            List.of(new ClusterStatus.Member("a", "127.0.0.1:7401", true, true)), null, null, null, null);
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final HttpServer api = serve(Map.of("/api/v1/cluster", JsonMapper.shared().writeValueAsString(A)));

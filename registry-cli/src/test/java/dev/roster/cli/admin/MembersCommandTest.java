@@ -19,7 +19,7 @@ class MembersCommandTest {
 
     private static String table(@Nullable String leader) throws IOException {
         ClusterStatus status = new ClusterStatus("id", "a", leader, 1, 7,
-                List.of(new ClusterStatus.Member("a", "127.0.0.1:7401", true, true)), null, null, null);
+                List.of(new ClusterStatus.Member("a", "127.0.0.1:7401", true, true)), null, null, null, null);
         return MembersCommand.table(new ByteArrayInputStream(JsonMapper.shared().writeValueAsBytes(status)));
     }
 }

@@ -9,6 +9,7 @@ import dev.roster.cli.admin.RollingUpgrade.Seen;
 import dev.roster.cli.command.Refused;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,8 @@ class RollingUpgradeTest {
                     .toList();
             // A revision every millisecond: nobody is ever asked at the same one twice.
             return new Seen(
-                    new ClusterStatus("id", name, leader, 1, 1_000_000 + millis - member.lag, all, 2, finalized, null),
+                    new ClusterStatus("id", name, leader, 1, 1_000_000 + millis - member.lag, all, 2, finalized, null,
+                            Instant.EPOCH),
                     member.ready, member.process + "/" + (member.crashes ? millis / 4000 : 0));
         }
 
@@ -118,7 +120,7 @@ class RollingUpgradeTest {
         fleet.members.put("d", new Member());
         fleet.members.get("d").voter = false;
 
-        assertThat(run(to("2.0"))).isEqualTo("Restarted 4 of 4 members. All are healthy, and b leads.");
+        assertThat(run(to("2.0"))).startsWith("Restarted 4 of 4 members. All are healthy, and b leads.");
 
         assertThat(fleet.steps).containsExactly("d", "b", "c", "a to b", "a");
         assertThat(said).contains("c runs 2.0 and has caught up (15 s)");
@@ -158,7 +160,7 @@ class RollingUpgradeTest {
             assertThat(fleet.members.values()).allMatch(member -> member.postponedUntil > fleet.millis);
         };
 
-        assertThat(run(ANY)).startsWith("Restarted 3 of 3");
+        assertThat(run(ANY)).contains("Restarted 3 of 3", "finalizes itself at 1970-01-01T00:00:00Z");
         assertThat(fleet.members.values()).allMatch(member -> member.postponedUntil <= fleet.millis);
     }
 
@@ -283,7 +285,8 @@ class RollingUpgradeTest {
     void includesAReadReplicaOnlyIfItIsNamed() throws Exception {
         URI asked = URI.create("http://a:7400");
         ClusterStatus cluster = new ClusterStatus("c", "a", "a", 1, 1, List.of(cluster().members().get(0),
-                new ClusterStatus.Member("r", null, false, false, null, null, false, true, null)), null, null, null);
+                new ClusterStatus.Member("r", null, false, false, null, null, false, true, null)), null, null, null,
+                null);
 
         assertThat(HttpFleet.addresses(cluster, asked, Map.of())).containsOnlyKeys("a");
         assertThat(HttpFleet.addresses(cluster, asked, Map.of("r", asked))).containsOnlyKeys("a", "r");
@@ -308,6 +311,6 @@ class RollingUpgradeTest {
         for (int i = 0; i < others.length; i += 2) {
             members.add(new ClusterStatus.Member(others[i], others[i + 1], true, true));
         }
-        return new ClusterStatus("id", "a", "a", 1, 1, members, null, null, null);
+        return new ClusterStatus("id", "a", "a", 1, 1, members, null, null, null, null);
     }
 }

@@ -41,7 +41,7 @@ class MemberCheckTest {
     }
 
     private static ClusterStatus status(@Nullable String leader, int dataVersion, Member... members) {
-        return new ClusterStatus("one", "a", leader, 1, 1, List.of(members), dataVersion, null, null);
+        return new ClusterStatus("one", "a", leader, 1, 1, List.of(members), dataVersion, null, null, null);
     }
 
     private URI serve(int status, String body) throws IOException {
@@ -85,7 +85,8 @@ class MemberCheckTest {
 
     @Test
     void warnsOfAnUpgradeThatIsNotFinalized() {
-        Finding finding = MemberCheck.versions(new ClusterStatus("one", "a", "a", 1, 1, List.of(A, B), 1, false, null));
+        Finding finding = MemberCheck
+                .versions(new ClusterStatus("one", "a", "a", 1, 1, List.of(A, B), 1, false, null, null));
 
         assertThat(finding.line()).startsWith("warning").contains("The leader finalizes it");
     }
@@ -125,7 +126,7 @@ class MemberCheckTest {
                 .allSatisfy(line -> assertThat(line).startsWith("bad").contains("does not respond like a member"));
 
         assertThat(ask(Duration.ZERO, serve(status("a", 1, A)),
-                serve(new ClusterStatus("two", "b", "b", 1, 1, List.of(B), 1, null, null))))
+                serve(new ClusterStatus("two", "b", "b", 1, 1, List.of(B), 1, null, null, null))))
                 .anyMatch(line -> line.startsWith("bad members b at ") && line.contains("is of the cluster two"));
     }
 

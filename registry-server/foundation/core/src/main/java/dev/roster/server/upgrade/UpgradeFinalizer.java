@@ -20,8 +20,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -45,7 +46,7 @@ public final class UpgradeFinalizer {
     private final Duration delay;
     private final BooleanSupplier rollingBack;
     private final InstantSource clock;
-    private @Nullable Instant healthySince;
+    private volatile @Nullable Instant healthySince;
     private volatile Instant postponedUntil = Instant.MIN;
 
     /**
@@ -68,6 +69,12 @@ public final class UpgradeFinalizer {
         postponedUntil = clock.instant().plus(time);
     }
 
+    /** Returns when this member finalizes the upgrade if it leads and all stay healthy. */
+    public Optional<Instant> due() {
+        return Optional.ofNullable(healthySince).filter(_ -> !cluster.state().isFinalized())
+                .map(since -> Collections.max(List.of(since.plus(delay), postponedUntil)));
+    }
+
     private boolean isPostponed() {
         return rollingBack.getAsBoolean() || clock.instant().isBefore(postponedUntil);
     }
@@ -75,13 +82,17 @@ public final class UpgradeFinalizer {
     /** Finalizes the upgrade if the time has come. Every member calls it about once a second; only the leader acts. */
     public synchronized void round() {
         ClusterState state = cluster.state();
-        if (!store.dataVersion().equals(DataVersion.PREVIOUS) || !state.isLedByMember() || !state.isReady()
-                || isPostponed() || obstacle(state, false).isPresent()) {
+        if (!store.dataVersion().equals(DataVersion.PREVIOUS) || !state.isReady() || rollingBack.getAsBoolean()
+                || obstacle(state, false).isPresent()) {
             healthySince = null;
             return;
         }
-        healthySince = Objects.requireNonNullElseGet(healthySince, clock::instant);
-        if (Duration.between(healthySince, clock.instant()).compareTo(delay) < 0) {
+        if (healthySince == null) {
+            healthySince = clock.instant();
+            log.warn("The upgrade finalizes itself at {} if all members stay healthy. The previous release can then no"
+                    + " longer open the data; see docs/operating/upgrade.md", due().orElse(null));
+        }
+        if (!state.isLedByMember() || due().filter(due -> !clock.instant().isBefore(due)).isEmpty()) {
             return;
         }
         healthySince = null;

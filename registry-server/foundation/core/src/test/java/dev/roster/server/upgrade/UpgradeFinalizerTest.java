@@ -87,6 +87,7 @@ class UpgradeFinalizerTest {
         other = UPGRADED;
         leader = "b";
         assertThat(isFinalizedAfter(DELAY)).isFalse();
+        assertThat(finalizer.due()).as("a follower knows the time too").isPresent();
         leader = "a";
         rollingBack = true;
         assertThat(isFinalizedAfter(DELAY)).isFalse();
@@ -118,8 +119,11 @@ class UpgradeFinalizerTest {
 
         disk = Disk.UNGUARDED;
         assertThat(isFinalizedAfter(DELAY)).isFalse();
-        finalizer.postpone(Duration.ZERO);
-        assertThat(isFinalizedAfter(DELAY)).isTrue();
+        assertThat(finalizer.due()).contains(local.clock.instant().plus(DELAY.multipliedBy(2)));
+        finalizer.postpone(DELAY);
+        assertThat(isFinalizedAfter(DELAY.minusSeconds(1))).isFalse();
+        assertThat(isFinalizedAfter(Duration.ofSeconds(1))).isTrue();
+        assertThat(finalizer.due()).isEmpty();
     }
 
     @Test

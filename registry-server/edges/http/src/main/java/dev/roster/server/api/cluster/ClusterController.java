@@ -45,7 +45,8 @@ final class ClusterController {
                                 member.reachable(), member.version(), member.dataVersion(), member.stalled(),
                                 member.replica(), member.divergence()))
                         .toList(),
-                state.dataVersion(), state.caughtUp() ? state.isFinalized() : null, state.disagreement());
+                state.dataVersion(), state.caughtUp() ? state.isFinalized() : null, state.disagreement(),
+                finalizer.due().orElse(null));
     }
 
     @PostMapping("/api/v1/cluster/finalize")
