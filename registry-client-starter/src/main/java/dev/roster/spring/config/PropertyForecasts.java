@@ -152,7 +152,7 @@ public final class PropertyForecasts {
         try {
             return consumers.worst(property, layers, (name, inAnnotation) -> {
                 List<Effect> effects = live.getOrDefault(name, List.of());
-                Change change = new Change(name, layers.isSet(name), effects, true, true);
+                Change change = new Change(name, layers, layers.isSet(name), effects, true, true);
                 return Stream.concat(consumers.of(change, inAnnotation).stream(),
                         effects.stream().map(PropertyUse::of));
             });

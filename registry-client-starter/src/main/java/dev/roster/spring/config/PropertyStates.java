@@ -235,7 +235,8 @@ public final class PropertyStates implements RefreshObserver {
                 .flatMap(entry -> entry.getValue().stream()).map(effect -> settled ? effect.settled() : effect)
                 .toList();
         Stream<PropertyUse> uses = consumers()
-                .of(new PropertyConsumers.Change(property, !value.isEmpty(), live, scopeRefreshed, false), inAnnotation)
+                .of(new PropertyConsumers.Change(property, now, !value.isEmpty(), live, scopeRefreshed, false),
+                        inAnnotation)
                 .stream();
         if (value.equals(start.obtain().valueOf(property))) {
             boolean wasOther = everChanged.stream().anyMatch(name -> PropertyNames.isOrIndexes(name, property));

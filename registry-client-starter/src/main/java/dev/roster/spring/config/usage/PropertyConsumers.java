@@ -11,11 +11,13 @@ import dev.roster.spring.config.rebind.PropertiesRebinder;
 import dev.roster.spring.config.usage.PropertyReads.Reader;
 import dev.roster.spring.config.usage.PropertyReads.Way;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
@@ -52,19 +54,22 @@ public final class PropertyConsumers {
     private final NameIndex<PlaceholderUse> placeholdersByProperty = new NameIndex<>();
     private final List<PlaceholderUse> expressions;
     private final Map<String, List<PlaceholderUse>> expressionsByBean = new ConcurrentHashMap<>();
+    /** Spring Cloud looks the names up in the environment with every call. */
+    private final Map<PropertyLayers, Set<String>> neverRefreshable = Collections.synchronizedMap(new WeakHashMap<>());
     private final Set<String> ownBeans;
     private final SingletonSupplier<List<MethodCode>> registryUsers;
 
     /**
      * A property whose value has changed.
      *
+     * @param layers the sources that the application has now
      * @param isSet whether any source still sets it
      * @param effects the effects that the {@link LiveProperties} reported for its last change
      * @param scopeRefreshed whether beans in {@code @RefreshScope} were created again since then
      * @param forecast whether the change has not happened yet
      */
-    public record Change(ConfigurationPropertyName name, boolean isSet, List<Effect> effects, boolean scopeRefreshed,
-            boolean forecast) {
+    public record Change(ConfigurationPropertyName name, PropertyLayers layers, boolean isSet, List<Effect> effects,
+            boolean scopeRefreshed, boolean forecast) {
 
         boolean hasEffectOn(String bean) {
             return effects.stream().anyMatch(effect -> effect.bean().equals(bean));
@@ -206,7 +211,7 @@ public final class PropertyConsumers {
             // Such as DataSourceProperties: the pool that was built from them has the say.
             return dependents(bean).filter(name -> !change.hasEffectOn(name) && isOwn(name))
                     .map(name -> PropertyUse.unknown("bean '" + name + "' may have copied it")).toList();
-        } else if (!isRebound(bean)) {
+        } else if (!isRebound(bean, change)) {
             return List.of(PropertyUse.needsRestart(bean.name(), bean.label() + " keeps the old value"));
         } else if (bean.wrapped()) {
             return List.of(PropertyUse.unknown(bean.label() + " is wrapped by an object of another class"));
@@ -246,8 +251,8 @@ public final class PropertyConsumers {
         return ownBeans.contains(bean);
     }
 
-    private boolean isRebound(DefinedBean bean) {
-        Set<String> never = rebinder.getNeverRefreshable();
+    private boolean isRebound(DefinedBean bean, Change change) {
+        Set<String> never = neverRefreshable.computeIfAbsent(change.layers(), layers -> rebinder.getNeverRefreshable());
         return (rebinder instanceof PropertiesRebinder own
                 ? own.knows(bean.name())
                 : rebinder.getBeanNames().contains(bean.name()))
@@ -278,13 +283,14 @@ public final class PropertyConsumers {
     /** A placeholder that is not in canonical form finds only its own spelling. */
     private boolean finds(PlaceholderUse use, Change change) {
         return !change.isSet() || !PropertyNames.of(use.subject()).equals(change.name())
+                || (ConfigurationPropertyName.isValid(use.subject()) && change.layers().hasValue(change.name()))
                 || context.getEnvironment().containsProperty(use.subject());
     }
 
     private List<PropertyUse> ofAnnotation(PlaceholderUse use, Change change) {
         boolean value = use.annotation().getType() == Value.class;
         boolean injectedAgain = rebinder instanceof PropertiesRebinder ours && ours.injectsAgain(use)
-                && isRebound(use.bean());
+                && isRebound(use.bean(), change);
         PropertyUse own = injectedAgain || change.hasEffectOn(use.bean().name())
                 ? PropertyUse.IN_EFFECT
                 : ofCreation(use.bean(), use.place(), change);

@@ -137,6 +137,12 @@ public final class PropertyLayers {
         return winner(property) != null;
     }
 
+    /** Returns whether the source that wins sets the property itself, and not only elements of it. */
+    boolean hasValue(ConfigurationPropertyName property) {
+        Layer winner = winner(property);
+        return winner != null && winner.properties().getConfigurationProperty(property) != null;
+    }
+
     private @Nullable Layer winner(ConfigurationPropertyName property) {
         if (property.isEmpty()) {
             return null;

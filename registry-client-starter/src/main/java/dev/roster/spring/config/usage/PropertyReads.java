@@ -4,7 +4,6 @@ import dev.roster.spring.config.live.NonBlockingRefreshScope;
 import dev.roster.spring.config.load.ItemSources;
 import java.lang.StackWalker.StackFrame;
 import java.util.AbstractMap;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -183,8 +183,9 @@ public final class PropertyReads extends MapPropertySource {
 
     /** Returns the names that were asked for, whether they are set or not: the application's first, then Spring's. */
     public List<String> names() {
-        return bySpelling.keySet().stream().sorted(Comparator.comparing((String name) -> startsWithAny(name, FRAMEWORK))
-                .thenComparing(Comparator.naturalOrder())).toList();
+        Map<Boolean, List<String>> isSprings = bySpelling.keySet().stream().sorted()
+                .collect(Collectors.partitioningBy(name -> startsWithAny(name, FRAMEWORK)));
+        return Stream.of(false, true).map(isSprings::get).flatMap(List::stream).toList();
     }
 
     /** Runs work whose reads are not recorded, so that they use up no inspections. One thread at a time. */
