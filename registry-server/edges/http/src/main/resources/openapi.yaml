@@ -1775,7 +1775,7 @@ paths:
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/ConfigItem'}
+              schema: {$ref: '#/components/schemas/PublishedConfig'}
               example:
                 namespace: default
                 name: orders
@@ -4553,7 +4553,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/namespace'
         - {name: application, in: query, description: 'Only what can reach this application', schema: {type: string}}
-        - {name: topics, in: query, description: 'Some of configuration, flags, routing, deployments, instances and log_levels, with commas', schema: {type: string}}
+        - {name: topics, in: query, description: 'Some of configuration, flags, routing, deployments, instances, log_levels and reviews, with commas', schema: {type: string}}
         - {name: contains, in: query, description: 'Text that the name of the item or service must contain', schema: {type: string}}
         - {name: since, in: query, description: 'The oldest time', schema: {type: string, format: date-time}}
         - {name: until, in: query, description: 'The newest time', schema: {type: string, format: date-time}}
@@ -7779,10 +7779,11 @@ paths:
     post:
       operationId: restore
       tags: [cluster]
-      summary: Restore a backup, replacing all data
+      summary: Restore a backup
       description: >-
         The file is checked from end to end first; then it replaces the state of all members at one moment, or not at all.
-        Streams end and clients read again; users, passwords and tokens are those of the backup; leases get a full period.
+        Streams end and clients read again; leases get a full period. With the cluster's own backup, access, stops, change sets and the
+        audit log stay; another cluster's replaces them. The member first saves the present state.
         Instances with a TTL stay registered, except those of Consul and ZooKeeper clients. Role admin.
       parameters:
         - name: confirm
@@ -7790,6 +7791,14 @@ paths:
           description: Must be `replace-everything`
           schema: {type: string}
           example: replace-everything
+        - name: access
+          in: query
+          description: '`backup` replaces users, tokens, grants, review rules and secret stores also from an own backup, as after a break-in'
+          schema: {type: string, enum: [present, backup], default: present}
+        - name: withoutMasterKey
+          in: query
+          description: Accepts a backup whose secrets need a master key that the member lacks
+          schema: {type: boolean, default: false}
       requestBody:
         required: true
         content:
@@ -10747,7 +10756,7 @@ components:
       required: [at, topic, namespace, name]
       properties:
         at: {type: string, format: date-time, description: 'When'}
-        topic: {type: string, description: '`configuration`, `flags`, `routing`, `deployments`, `instances` or `log_levels`; later servers may have more'}
+        topic: {type: string, description: '`configuration`, `flags`, `routing`, `deployments`, `instances`, `log_levels` or `reviews`; later servers may have more'}
         namespace: {type: string, description: 'That of the item or service'}
         name: {type: string, description: 'The item, service or host'}
         relation: {type: string, description: 'To the application that was asked for: `own`, `shared` or `dependency`; else absent'}
@@ -10757,6 +10766,7 @@ components:
         changeSet: {$ref: '#/components/schemas/ChangeSetSummary', description: 'The change set that published the version, if the caller may read it'}
         effect: {$ref: '#/components/schemas/VersionEffect', description: 'What the version has changed; absent if that is no longer known'}
         rotated: {type: array, items: {type: string}, description: 'The references of the item that got a new value from their store; only the last rotation of each is known'}
+        decision: {$ref: '#/components/schemas/HistoryEntry'}
     VersionEffect:
       type: object
       description: 'What a version has changed in its item'
@@ -10959,6 +10969,18 @@ components:
         content: {type: string, description: 'The whole document, to 1 MiB of UTF-8; required'}
         comment: {type: string, maxLength: 500, description: Why}
         emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace requires, in one line; for its admins'}
+    HistoryEntry:
+      type: object
+      description: A decision about a change set or a canary
+      required: [kind, by, at]
+      properties:
+        kind: {type: string, description: '`proposed`, `commented`, `approved`, `rejected`, `reopened`, `scheduled`, `held`, `abandoned` or `published`; for a canary `started`, `advanced`, `paused`, `resumed`, `promoted` or `rolled_back`. Later servers may have more'}
+        by: {type: string, description: 'The user, or `(automatic)`'}
+        personId: {type: string, description: 'The permanent id of that user, which differs from that of another with the same name'}
+        at: {type: string, format: date-time}
+        comment: {type: string, description: 'The comment of the user, the scheduled time, or why it happened automatically'}
+        step: {type: integer, format: int32, description: The step of the canary afterwards}
+        percent: {type: integer, format: int32, description: The share of the canary afterwards}
     RollbackRequest:
       type: object
       additionalProperties: false
@@ -10966,6 +10988,9 @@ components:
         toVersion: {type: integer, format: int64, minimum: 1, description: The version whose document is wanted; required}
         comment: {type: string, maxLength: 500, description: Why}
         emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace requires, in one line; for its admins'}
+        restoreSecrets: {type: boolean, description: Whether secrets get their earlier values too}
+        enableFlags: {type: boolean, description: Whether flags that are disabled now may be enabled}
+        preview: {type: boolean, description: Whether to return the result without publishing it}
     ConfigItem:
       type: object
       required: [namespace, name, format, content, version, contentHash, publishedAt, publishedBy, revision]
@@ -10996,6 +11021,7 @@ components:
         revision: {type: integer, format: int64, description: Store revision of this version}
         hints: {type: array, items: {$ref: '#/components/schemas/ConfigHint'}, description: Text that Spring applications may interpret unexpectedly; absent if there is none}
         staged: {type: boolean, description: 'True if the default plan releases it in steps, as the gray release of this version; otherwise absent'}
+        kept: {type: array, items: {$ref: '#/components/schemas/UndoNote'}, description: The secrets and disabled flags that stay as they are}
     ConfigSummary:
       type: object
       required: [namespace, name, format, version, contentHash, publishedAt, publishedBy]
@@ -11021,6 +11047,8 @@ components:
         publishedBy: {type: string}
         revision: {type: integer, format: int64}
         emergency: {$ref: '#/components/schemas/EmergencyPublication', description: Only of versions that were published without review}
+        changeSet: {type: integer, format: int64, description: 'The change set that has published it, if that is still kept and the caller may read it'}
+        writtenBy: {type: array, items: {type: string}, description: The authors of that change set}
     FeatureFlag:
       type: object
       required: [set, key, enabled, type, targeted, changedAt]
@@ -11732,6 +11760,7 @@ components:
         scheduledBy: {type: string, description: In whose name}
         failure: {type: string, description: Why it could not be published when it was due}
         published: {type: array, items: {$ref: '#/components/schemas/PublishedDraft'}}
+        history: {type: array, items: {$ref: '#/components/schemas/HistoryEntry'}, description: 'What was decided about it, oldest first; only when a single one is read'}
     ChangeSetDraft:
       type: object
       required: [name, action, baseVersion, savedBy, savedAt]
@@ -11770,7 +11799,7 @@ components:
         content: {type: string, description: 'The whole document, to 1 MiB of UTF-8; needed to publish'}
         toVersion: {type: integer, format: int64, minimum: 1, description: Needed to roll back}
         comment: {type: string, maxLength: 500, description: Why}
-    ChangeSetAction: {type: string, enum: [request_review, approve, reject, reopen, publish, schedule, abandon]}
+    ChangeSetAction: {type: string, enum: [request_review, approve, reject, reopen, publish, schedule, abandon, comment]}
     ChangeSetActionRequest:
       type: object
       additionalProperties: false
@@ -12603,6 +12632,7 @@ components:
           type: boolean
           description: Whether it is a read replica, which never gets a vote
         divergence: {type: string, description: 'How its data differs from that of the majority, so that it serves no client'}
+        clockErrorSeconds: {type: integer, format: int64, description: 'How far its clock is ahead of the time that the cluster uses; absent unless it is wrong'}
     MemberRequest:
       type: object
       additionalProperties: false
@@ -13001,6 +13031,8 @@ components:
         inBackup: {$ref: '#/components/schemas/Inventory'}
         inCluster: {$ref: '#/components/schemas/Inventory'}
         hasCaller: {type: boolean, description: Whether it has a user with the name of the caller}
+        own: {type: boolean, description: 'Whether it is of this cluster or of one that it was restored from, so that access, stops, change sets and the audit log stay'}
+        missingMasterKeys: {type: array, items: {type: string}, description: The ids of the master keys that its secrets need and this member lacks}
 
     BackupStatus:
       type: object
@@ -13060,6 +13092,8 @@ components:
         backupRevision: {type: integer, format: int64, description: The revision that the backup showed}
         backupTime: {type: string, format: date-time}
         revision: {type: integer, format: int64, description: The revision of the store now}
+        own: {type: boolean, description: As in the inspection}
+        replacedState: {type: string, description: 'The backup of the state before, on the member that took the request'}
 
     NamespacePage:
       type: object

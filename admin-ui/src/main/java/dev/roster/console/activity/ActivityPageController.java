@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 class ActivityPageController {
     private static final int PAGE_SIZE = 25;
     private static final List<String> TOPICS = List.of("configuration", "flags", "routing", "deployments", "instances",
-            "log_levels");
+            "log_levels", "reviews");
 
     private final ActivityRows rows;
 

@@ -3,6 +3,7 @@ package dev.roster.console.activity;
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.GrayEvent;
+import dev.roster.api.config.HistoryEntry;
 import dev.roster.api.logging.TemporaryLogLevel;
 import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.ActivityEntry;
@@ -57,9 +58,18 @@ public class ActivityRows {
         String name = entry.name();
         Address service = Address.of(ns, "services", name);
         RolloutEvent canary = entry.canary();
+        HistoryEntry decision = entry.decision();
         if (canary != null) {
-            return plain(entry, Address.of(ns, "services", name, "routing"),
-                    text("activity.canary." + canary.status(), canary.version()), canary.cause(), canary.by());
+            String what = decision != null && canary.status().equals("running")
+                    ? text("activity.canary." + decision.kind(), canary.version(),
+                            Objects.requireNonNull(decision.step()), Objects.requireNonNull(decision.percent()))
+                    : text("activity.canary." + canary.status(), canary.version());
+            return plain(entry, Address.of(ns, "services", name, "routing"), what, canary.cause(), canary.by());
+        }
+        ChangeSetSummary set = entry.changeSet();
+        if (decision != null && set != null) {
+            return plain(entry, Address.of(ns, "changes", Long.toString(set.id())), text("decision." + decision.kind()),
+                    decision.comment(), decision.by());
         }
         TemporaryLogLevel level = entry.logLevel();
         if (level != null) {
@@ -125,8 +135,15 @@ public class ActivityRows {
             undo = undo.with("changeSet", set.id());
         }
         return detailed(entry, link, text("lately.version." + version.action(), version.version()),
-                set == null ? version.comment() : set.title(),
-                version.publishedBy(), effect != null && rights.mayUndo(ns, entry.name()) ? undo.toString() : null);
+                set == null ? version.comment() : set.title(), by(version),
+                effect != null && rights.mayUndo(ns, entry.name()) ? undo.toString() : null);
+    }
+
+    private String by(ConfigVersion version) {
+        List<String> authors = version.writtenBy();
+        return authors == null || authors.equals(List.of(version.publishedBy()))
+                ? version.publishedBy()
+                : version.publishedBy() + ", " + text("history.written-by", String.join(", ", authors));
     }
 
     private static ActivityRow plain(ActivityEntry entry, Address link, String text, @Nullable String note,

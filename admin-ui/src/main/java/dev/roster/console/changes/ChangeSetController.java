@@ -43,7 +43,7 @@ class ChangeSetController {
 
     private static final Map<String, Action> ACTIONS = Map.of("ask", Action.REQUEST_REVIEW, "approve", Action.APPROVE,
             "reject", Action.REJECT, "reopen", Action.REOPEN, "abandon", Action.ABANDON, "schedule", Action.SCHEDULE,
-            "publish", Action.PUBLISH, "part", Action.PUBLISH, "emergency", Action.PUBLISH);
+            "publish", Action.PUBLISH, "comment", Action.COMMENT, "part", Action.PUBLISH, "emergency", Action.PUBLISH);
 
     private final Moments moments;
 

@@ -45,8 +45,10 @@ final class BackupUploads {
      *
      * @param sha256 of the file
      * @param confirmation what the user has typed, empty if nothing
+     * @param replacesAccess whether the user wants the users and tokens of the backup
+     * @param withoutMasterKey whether the user accepts secrets that cannot be read
      */
-    record Received(Path file, String sha256, String confirmation) {}
+    record Received(Path file, String sha256, String confirmation, boolean replacesAccess, boolean withoutMasterKey) {}
 
     /** Uses a file while it exists, and returns the name of a view. */
     @FunctionalInterface
@@ -92,7 +94,8 @@ final class BackupUploads {
         Path file = Files.createTempFile(Files.createDirectories(directory), "upload", ".backup");
         try {
             filePart(request, directory).write(file.toString());
-            return use.of(new Received(file, sha256(file), field(request, "confirm")));
+            return use.of(new Received(file, sha256(file), field(request, "confirm"),
+                    !field(request, "access").isEmpty(), !field(request, "withoutMasterKey").isEmpty()));
         } finally {
             Files.deleteIfExists(file);
         }

@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * Replaces everything by a backup: first the file, then what it holds, then a confirmation word. The
+ * Restores a backup: first the file, then what it holds, then a confirmation word. The
  * browser sends the file for each step, so they may reach different members; its hash shows that it is the same.
  */
 @Controller
@@ -79,14 +79,18 @@ class RestoreController {
                 model.addAttribute("typed", upload.confirmation()).addAttribute("flaw", "cluster.restore.unconfirmed");
                 return describe(upload, user, api, model);
             }
-            RestoreResult result = api.ask(sending(upload.file(), "/cluster/restore").query("confirm", CONFIRMATION),
+            RestoreResult result = api.ask(
+                    sending(upload.file(), "/cluster/restore").query("confirm", CONFIRMATION)
+                            .query("access", upload.replacesAccess() ? "backup" : null)
+                            .query("withoutMasterKey", upload.withoutMasterKey() ? true : null),
                     RestoreResult.class);
-            // A restore ends all sessions, and a flash message needs one. The audit log reports the restore.
-            if (user.token() != null) {
+            // Sessions end when access is replaced, and a flash message needs one. The audit log reports the restore.
+            if (user.token() != null && (upload.replacesAccess() || !Boolean.TRUE.equals(result.own()))) {
                 redirect.addAttribute("restored", "").addAttribute("to", AUDIT_LOG);
                 return "redirect:/console/sign-in";
             }
-            Flash.done(redirect, "cluster.restore.done", moments.full(result.backupTime()));
+            Flash.done(redirect, "cluster.restore.done", moments.full(result.backupTime()),
+                    String.valueOf(result.replacedState()));
             return "redirect:" + AUDIT_LOG;
         });
     }
@@ -112,6 +116,7 @@ class RestoreController {
         model.addAttribute("contents", contents).addAttribute("seen", upload.sha256())
                 .addAttribute("size", Level.bytes(Files.size(upload.file()))).addAttribute("members", members)
                 .addAttribute("revision", cluster.revision()).addAttribute("confirmation", CONFIRMATION)
+                .addAttribute("own", Boolean.TRUE.equals(contents.own()))
                 .addAttribute("lockedOut", user.hasPassword() && !contents.hasCaller());
         return VIEW;
     }

@@ -4,10 +4,14 @@ import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.ConfigChangeRequest.Action;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.PublishedConfig;
+import dev.roster.api.config.RollbackRequest;
 import dev.roster.console.diff.DiffView;
+import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.web.servlet.ModelAndView;
@@ -71,14 +75,30 @@ record Undo(Item item, Action action, Situation situation, long base, @Nullable 
 
     private ModelAndView page(NextStep step, boolean split) {
         ConfigItem target = to == null ? null : item.getVersion(to);
-        return new ModelAndView("console/editor/undo").addObject("undo", this).addObject("name", item.name())
+        Optional<PublishedConfig> result = rolledBack();
+        return new ModelAndView("console/editor/undo")
+                .addObject("kept", result.map(PublishedConfig::kept).orElse(List.of())).addObject("undo", this)
+                .addObject("name", item.name())
                 .addObject("path", action.name().replace("_", "").toLowerCase(Locale.ROOT))
                 .addObject("situation", situation).addObject("step", step).addObject("ready", true)
                 .addObject("offers", situation.offers(step.way(), action))
                 .addObject("impact", impact(target))
                 .addObject("shown", target == null ? situation.current() : target)
                 .addObject("diff",
-                        DiffView.between(situation.content(), target == null ? "" : target.content(), split));
+                        DiffView.between(situation.content(),
+                                result.map(PublishedConfig::content).orElse(target == null ? "" : target.content()),
+                                split));
+    }
+
+    /** Returns what a rollback would publish. If the server rejects it, it says why when the form is sent. */
+    private Optional<PublishedConfig> rolledBack() {
+        try {
+            return Optional.ofNullable(to).filter(_ -> action == Action.ROLL_BACK).map(version -> item.api()
+                    .ask(item.post("/rollback").replacing(base)
+                            .body(new RollbackRequest(version, null, null, null, null, true)), PublishedConfig.class));
+        } catch (RefusedException e) {
+            return Optional.empty();
+        }
     }
 
     /** A deleted item cannot be rolled back, but the editor publishes any of its versions anew. */

@@ -1,13 +1,13 @@
 package dev.roster.console.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.cluster.ClusterStatus.Member;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.roster.api.cluster.ClusterStatus.Member;
 
 class MemberRowTest {
 
@@ -26,7 +26,7 @@ class MemberRowTest {
     @Test
     void putsAStalledMemberFirstAndDoesNotCountOnIt() {
         List<Member> three = List.of(members.get(0), members.get(1),
-                new Member("c", null, true, true, null, 1, true, null, null));
+                new Member("c", null, true, true, null, 1, true, null, null, null));
 
         assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, three, null, null, null, null), List.of()))
                 .extracting(row -> row.member().id() + " " + row.stalled() + " " + row.changes())
@@ -48,7 +48,7 @@ class MemberRowTest {
 
     @Test
     void offersOnlyRemovalForAReadReplica() {
-        List<Member> all = List.of(new Member("0", null, false, true, null, 6, false, true, null), members.get(0),
+        List<Member> all = List.of(new Member("0", null, false, true, null, 6, false, true, null, null), members.get(0),
                 members.get(1));
 
         assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, all, null, null, null, null), List.of())).last()

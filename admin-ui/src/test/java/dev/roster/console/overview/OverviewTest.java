@@ -48,8 +48,8 @@ class OverviewTest extends PageTest {
     @Test
     void showsAStalledMember() {
         server.setCluster(new ClusterStatus(null, "member-1", "member-1", 7, 4711,
-                List.of(new ClusterStatus.Member("member-1", null, true, true, null, null, false, null, null),
-                        new ClusterStatus.Member("member-2", null, true, true, null, null, true, null, null)),
+                List.of(new ClusterStatus.Member("member-1", null, true, true, null, null, false, null, null, null),
+                        new ClusterStatus.Member("member-2", null, true, true, null, null, true, null, null, null)),
                 null, null, null, null));
 
         browser.signIn("reader");

@@ -122,7 +122,9 @@ final class RosterRecovery {
 
     private static Object receive(RosterMember member, Path directory, Path backup) throws IOException {
         try (InputStream in = Files.newInputStream(backup)) {
-            return new Restoration(member.store(), directory, () -> Long.MAX_VALUE, InstantSource.system()).receive(in)
+            return new Restoration(member.store(), () -> new ClusterState(null, "m", "m", 1, 0, List.of(), 1, true),
+                    directory, () -> Long.MAX_VALUE, InstantSource.system(), _ -> {})
+                    .receive(in, new Restoration.Options(false, true), () -> directory)
                     .orElseThrow();
         }
     }

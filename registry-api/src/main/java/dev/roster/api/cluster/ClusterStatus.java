@@ -40,14 +40,15 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
      * @param stalled whether it has been behind, cut off or blocked for 10 s, or has diverged
      * @param replica whether it is a read replica, which never gets a vote
      * @param divergence how its data differs from the majority's, so that it serves no client; otherwise null
+     * @param clockErrorSeconds how far its clock is ahead of the time that the cluster uses; null unless it is wrong
      */
     public record Member(String id, @Nullable String address, boolean voter, boolean reachable,
             @Nullable String version, @Nullable Integer dataVersion, @Nullable Boolean stalled,
-            @Nullable Boolean replica, @Nullable String divergence) {
+            @Nullable Boolean replica, @Nullable String divergence, @Nullable Long clockErrorSeconds) {
 
         /** Creates a member that reports no version information. */
         public Member(String id, @Nullable String address, boolean voter, boolean reachable) {
-            this(id, address, voter, reachable, null, null, null, null, null);
+            this(id, address, voter, reachable, null, null, null, null, null, null);
         }
     }
 }

@@ -23,11 +23,13 @@ import org.jspecify.annotations.Nullable;
  * @param scheduledBy who scheduled it, null if it is not scheduled
  * @param failure why it could not be published when it was due, null if that did not happen since it was changed
  * @param published what was published of it
+ * @param history what was decided about it, oldest first; only when a single one is read
  */
 public record ChangeSet(String namespace, long id, long number, String title, @Nullable String description,
         Status status, String author, Instant createdAt, String updatedBy, Instant updatedAt,
         List<ChangeSetDraft> drafts, List<ChangeSetVerdict> verdicts, @Nullable Instant publishAt,
-        @Nullable String scheduledBy, @Nullable String failure, List<PublishedDraft> published) {
+        @Nullable String scheduledBy, @Nullable String failure, List<PublishedDraft> published,
+        @Nullable List<HistoryEntry> history) {
 
     public ChangeSet {
         drafts = List.copyOf(drafts);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Moves a change set to another workflow status.
  *
  * @param action the step
- * @param comment why, up to 500 characters; for {@code approve} and {@code reject}
+ * @param comment why, up to 500 characters; for {@code approve}, {@code reject} and {@code comment}
  * @param publishAt when to publish, in the future and at most 366 days ahead; for {@code schedule}, and for
  *     {@code request_review} if it is to be scheduled once it is approved
  * @param items which items to publish, null for all; for {@code publish}
@@ -26,6 +26,6 @@ public record ChangeSetActionRequest(@Nullable Action action, @Nullable String c
 
     /** A step; on the wire in lower case. */
     public enum Action {
-        REQUEST_REVIEW, APPROVE, REJECT, REOPEN, PUBLISH, SCHEDULE, ABANDON
+        REQUEST_REVIEW, APPROVE, REJECT, REOPEN, PUBLISH, SCHEDULE, ABANDON, COMMENT
     }
 }

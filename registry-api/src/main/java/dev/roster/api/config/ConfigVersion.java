@@ -1,6 +1,7 @@
 package dev.roster.api.config;
 
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param publishedBy who
  * @param revision store revision of this version
  * @param emergency why it was published without review, and who has reviewed it since; null if it was not
+ * @param changeSet the change set that has published it, if that is still kept and the caller may read it
+ * @param writtenBy the authors of that change set
  */
 public record ConfigVersion(long version, Action action, ConfigFormat format, String contentHash,
         @Nullable Long restoredVersion, @Nullable String comment, Instant publishedAt, String publishedBy,
-        long revision, @Nullable EmergencyPublication emergency) {
+        long revision, @Nullable EmergencyPublication emergency, @Nullable Long changeSet,
+        @Nullable List<String> writtenBy) {
 
     /** The action that created a version; on the wire in lower case. */
     public enum Action {

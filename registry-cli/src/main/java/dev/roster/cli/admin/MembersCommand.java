@@ -107,7 +107,10 @@ public final class MembersCommand implements Callable<String> {
         if (!member.reachable()) {
             return "not reachable";
         }
-        return Boolean.TRUE.equals(member.stalled()) ? "stalled" : "";
+        if (Boolean.TRUE.equals(member.stalled())) {
+            return "stalled";
+        }
+        return member.clockErrorSeconds() == null ? "" : "clock off by " + member.clockErrorSeconds() + " s";
     }
 
     private static String version(ClusterStatus.Member member) {

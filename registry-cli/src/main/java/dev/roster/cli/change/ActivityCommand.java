@@ -1,5 +1,6 @@
 package dev.roster.cli.change;
 
+import dev.roster.api.config.HistoryEntry;
 import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.ActivityEntry;
 import dev.roster.api.overview.RecentChange;
@@ -73,8 +74,15 @@ public final class ActivityCommand extends ApiCommand {
     private static void add(Table table, ActivityEntry entry) {
         BiConsumer<@Nullable String, String> row = (by, text) -> table.add(entry.at(), entry.topic(), entry.name(), by,
                 text);
-        Optional.ofNullable(entry.canary())
-                .ifPresent(one -> row.accept(one.by(), words("canary", one.version(), one.status(), one.cause())));
+        HistoryEntry decision = entry.decision();
+        Optional.ofNullable(entry.canary()).ifPresent(one -> row.accept(one.by(), words("canary", one.version(),
+                decision != null && one.status().equals("running")
+                        ? decision.kind() + " at " + decision.percent() + " %"
+                        : one.status(),
+                one.cause())));
+        if (decision != null && entry.changeSet() != null) {
+            row.accept(decision.by(), words("change set", entry.changeSet().id(), decision.kind(), decision.comment()));
+        }
         Optional.ofNullable(entry.logLevel())
                 .ifPresent(one -> row.accept(one.setBy(), words(one.logger(), one.level())));
         Optional.ofNullable(entry.rotated()).ifPresent(all -> row.accept(null, "rotated " + String.join(", ", all)));
@@ -85,6 +93,7 @@ public final class ActivityCommand extends ApiCommand {
                             one.publishedBy(),
                             words(one.action(),
                                     entry.changeSet() == null ? null : "by change set " + entry.changeSet().id(),
+                                    one.writtenBy() == null ? null : "of " + String.join(", ", one.writtenBy()),
                                     values(entry.effect()), one.comment() == null ? null : "(" + one.comment() + ")")));
             Optional.ofNullable(change.grayEvent()).ifPresent(one -> row.accept(one.by(),
                     words("gray release of version", change.number(), one.kind(), one.detail())));

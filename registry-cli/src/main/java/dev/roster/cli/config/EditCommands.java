@@ -8,7 +8,10 @@ import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemProperties;
 import dev.roster.api.config.PropertyEditRequest;
 import dev.roster.api.config.PropertyEditsRequest;
+import dev.roster.api.config.PublishedConfig;
 import dev.roster.api.config.RollbackRequest;
+import dev.roster.api.config.UndoNote;
+import dev.roster.api.config.UndoReason;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Result;
@@ -20,7 +23,6 @@ import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.WaitOptions;
 import dev.roster.client.RosterException;
 import dev.roster.client.RosterRejectedException;
-import dev.roster.client.flags.FlagSet;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +32,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.Yaml;
@@ -219,7 +221,7 @@ final class EditCommands {
         }
     }
 
-    @Command(name = "rollback", description = "Publishes an earlier version of an item again, with the secrets that it had.", footer = "%nExample: bin/roster config rollback orders --to=3 --wait")
+    @Command(name = "rollback", description = "Publishes an earlier version of an item again. Current secrets and disabled flags stay.", footer = "%nExample: bin/roster config rollback orders --to=3 --wait")
     static final class Rollback extends ApiCommand {
         @Parameters(index = "0", paramLabel = "ITEM", description = "The name of the item.")
         private String item = "";
@@ -229,6 +231,12 @@ final class EditCommands {
 
         @Option(names = "--force", description = "Restore the version even if that was done before, and the item has changed since.")
         private boolean force;
+
+        @Option(names = "--restore-secrets", description = "Bring back the old values of secrets too.")
+        private boolean restoreSecrets;
+
+        @Option(names = "--enable-flags", description = "Enable the flags that were disabled since.")
+        private boolean enableFlags;
 
         @Mixin
         private final PublishOptions publishing = new PublishOptions();
@@ -243,7 +251,7 @@ final class EditCommands {
                     .filter(one -> one.action() != ConfigVersion.Action.STAGED).toList();
             ConfigVersion current = versions.get(0);
             if (current.action() == ConfigVersion.Action.DELETED && to == null) {
-                versions.stream().skip(1).findFirst().ifPresent(last -> noteFlags(api, current, last.version()));
+
                 return waiting.report(api,
                         publishing.publish(api,
                                 List.of(new ConfigChangeRequest(item, ConfigChangeRequest.Action.UNDELETE,
@@ -254,25 +262,30 @@ final class EditCommands {
             if (present.isPresent()) {
                 return waiting.report(api, Published.of(present.get()));
             }
-            if (to != null && !force) {
+            if (to != null && !force && !Long.valueOf(target).equals(current.restoredVersion())) {
                 EarlierRuns.requireFirstRollback(item, versions, target);
             }
-            noteFlags(api, current, target);
-            warnOfSecrets(api, versions, target);
-            Published published = publishing
-                    .publish(api,
-                            () -> Published
-                                    .of(Published.Version
-                                            .find(api, item, api
-                                                    .ask(api.post("/configs/{item}/rollback", item)
-                                                            .replacing(current.version())
-                                                            .body(new RollbackRequest(target, publishing.comment(),
-                                                                    publishing.emergency())),
-                                                            ConfigItem.class)
-                                                    .version())),
-                            () -> List.of(new ConfigChangeRequest(item, ConfigChangeRequest.Action.ROLL_BACK,
-                                    current.version(), null, null, target, publishing.comment())));
-            return waiting.report(api, published);
+            Supplier<Published> directly = () -> rollBack(api, current, target);
+            // A draft of a rollback has no options.
+            return waiting.report(api,
+                    restoreSecrets || enableFlags
+                            ? directly.get()
+                            : publishing.publish(api, directly,
+                                    () -> List.of(new ConfigChangeRequest(item, ConfigChangeRequest.Action.ROLL_BACK,
+                                            current.version(), null, null, target, publishing.comment()))));
+        }
+
+        private Published rollBack(NamespaceApi api, ConfigVersion current, long target) {
+            PublishedConfig result = api.ask(api.post("/configs/{item}/rollback", item).replacing(current.version())
+                    .body(new RollbackRequest(target, publishing.comment(), publishing.emergency(),
+                            restoreSecrets ? true : null, enableFlags ? true : null, null)),
+                    PublishedConfig.class);
+            Objects.requireNonNullElse(result.kept(), List.<UndoNote>of())
+                    .forEach(one -> api.terminal().err().println(Diagnostic.of(item, Diagnostic.Severity.NOTE,
+                            one.reason() == UndoReason.SECRET
+                                    ? one.name() + " keeps its current value; --restore-secrets takes it back."
+                                    : "Flag " + one.name() + " stays disabled; --enable-flags enables it.")));
+            return Published.of(Published.Version.find(api, item, result.version()));
         }
 
         /** Returns the version that restores the target already, as when a pipeline is run again. */
@@ -287,39 +300,14 @@ final class EditCommands {
                 return wanted.filter(one -> one.content().equals(staged.content()))
                         .map(one -> new Published.Version(item, staged.version(), Published.Status.STAGED));
             }
-            boolean restored = Long.valueOf(target).equals(current.restoredVersion()) || wanted
-                    .filter(one -> one.format() == current.format() && one.contentHash().equals(current.contentHash()))
-                    .isPresent();
+            boolean restored = (Long.valueOf(target).equals(current.restoredVersion()) && !restoreSecrets
+                    && !enableFlags) || wanted
+                            .filter(one -> one.format() == current.format()
+                                    && one.contentHash().equals(current.contentHash()))
+                            .isPresent();
             return restored
                     ? Optional.of(new Published.Version(item, current.version(), Published.Status.UNCHANGED))
                     : Optional.empty();
-        }
-
-        /** Unlike an undo, a rollback also takes back the rotation of a secret. */
-        private void warnOfSecrets(NamespaceApi api, List<ConfigVersion> versions, long target) {
-            versions.stream().filter(one -> one.action() != ConfigVersion.Action.DELETED).findFirst()
-                    .flatMap(last -> entries(api, last.version()))
-                    .flatMap(last -> entries(api, target).map(wanted -> wanted.newSecrets(last))).orElse(Set.of())
-                    .forEach(name -> api.terminal().err().println(Diagnostic.of(item, Diagnostic.Severity.WARNING,
-                            "This restores the secret " + name + " of version " + target
-                                    + ". If it was rotated since, set it again; 'change revert' keeps secrets.")));
-        }
-
-        private Optional<TextEntries> entries(NamespaceApi api, long version) {
-            return api.findVersion(item, version, "cipher").map(one -> TextEntries.of(one.format(), one.content()));
-        }
-
-        /** Unlike an undo, a rollback also takes back a kill switch. */
-        private void noteFlags(NamespaceApi api, ConfigVersion current, long target) {
-            if (item.startsWith(FlagSet.ITEM_PREFIX)) {
-                String before = current.action() == ConfigVersion.Action.DELETED
-                        ? null
-                        : api.version(item, current.version()).content();
-                api.findVersion(item, target, "cipher").stream()
-                        .flatMap(wanted -> FlagChanges.describe(before, wanted.content()).stream())
-                        .forEach(one -> api.terminal().err()
-                                .println(Diagnostic.of(item, Diagnostic.Severity.NOTE, one)));
-            }
         }
 
         /** Refuses to guess if the last change has been taken back already: the version before it may be the bad one. */

@@ -62,7 +62,7 @@ class RollingUpgradeTest {
             }
             List<ClusterStatus.Member> all = members.entrySet().stream()
                     .map(one -> new ClusterStatus.Member(one.getKey(), null, one.getValue().voter,
-                            one.getValue().backAt <= millis, one.getValue().version, 4, null, null, null))
+                            one.getValue().backAt <= millis, one.getValue().version, 4, null, null, null, null))
                     .toList();
             // A revision every millisecond: nobody is ever asked at the same one twice.
             return new Seen(
@@ -285,7 +285,8 @@ class RollingUpgradeTest {
     void includesAReadReplicaOnlyIfItIsNamed() throws Exception {
         URI asked = URI.create("http://a:7400");
         ClusterStatus cluster = new ClusterStatus("c", "a", "a", 1, 1, List.of(cluster().members().get(0),
-                new ClusterStatus.Member("r", null, false, false, null, null, false, true, null)), null, null, null,
+                new ClusterStatus.Member("r", null, false, false, null, null, false, true, null, null)), null, null,
+                null,
                 null);
 
         assertThat(HttpFleet.addresses(cluster, asked, Map.of())).containsOnlyKeys("a");

@@ -83,6 +83,7 @@ import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayReleaseRequest;
 import dev.roster.api.config.GrayStep;
 import dev.roster.api.config.GrayWarning;
+import dev.roster.api.config.HistoryEntry;
 import dev.roster.api.config.HistoryPurge;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
@@ -288,7 +289,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             SecretKey.class, AuditRecordChange.class, AuditVerification.class, AuditRecord.class, Page.class,
             Problem.class, ClusterStatus.class, LeaseStatus.class,
             NotificationReceiver.class, NotificationStatus.class, NotificationTest.class, NotificationTestResult.class,
-            MemberRequest.class, RestoreResult.class, AdoptedVersion.class, BindingError.class, ChangeSet.class,
+            MemberRequest.class, RestoreResult.class, HistoryEntry.class, AdoptedVersion.class, BindingError.class,
+            ChangeSet.class,
             ChangeSetActionRequest.class, ChangeSetDraft.class, ChangeSetRequest.class, ChangeSetSummary.class,
             ChangeSetVerdict.class, ChangedConfig.class, ConfigAdoption.class, ConfigChangeRequest.class,
             ConfigChanges.class, ConfigChangesRequest.class, ConfigCheck.class, ConfigClient.class,

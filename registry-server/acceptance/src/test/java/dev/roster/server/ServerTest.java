@@ -1,11 +1,19 @@
 package dev.roster.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Logger;
 import dev.roster.api.Problem;
+import dev.roster.server.backup.KeyKinds;
 import dev.roster.server.boot.RosterServer;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.Ports;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -19,8 +27,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashSet;
+import java.util.Set;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -60,6 +71,10 @@ public abstract class ServerTest {
     @Autowired
     private Ports ports;
 
+    @Autowired
+    private Store sharedStore;
+
+    private Revision before;
     private @Nullable String adminPassword;
 
     @DynamicPropertySource
@@ -100,6 +115,29 @@ public abstract class ServerTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @BeforeEach
+    void rememberTheRevision() {
+        before = sharedStore.view().revision();
+    }
+
+    @AfterEach
+    void wroteOnlyDeclaredKindsOfKeys() {
+        Set<Key> written = new HashSet<>();
+        try {
+            sharedStore.view().changes(KeyRange.ALL, before, (_, events) -> {
+                events.forEach(event -> written.add(event.key()));
+                return true;
+            });
+        } catch (RevisionCompactedException e) {
+            sharedStore.view().scan(KeyRange.ALL, stored -> {
+                written.add(stored.key());
+                return true;
+            });
+        }
+        assertThat(written).as("KeyKinds must say what a restore does with each key")
+                .allMatch(key -> KeyKinds.of(key).isPresent());
     }
 
     /** Returns the port of the server. */

@@ -3,22 +3,19 @@ package dev.roster.server.boot;
 import dev.roster.server.backup.Backups;
 import dev.roster.server.backup.Restoration;
 import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.backup.schedule.LocalBackups;
+import dev.roster.server.backup.schedule.StagingDirectory;
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.config.KeptFlags;
-import dev.roster.server.config.changeset.WithdrawnSchedules;
-import dev.roster.server.config.gray.KeptAborts;
-import dev.roster.server.config.reference.NewerValues;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
-import dev.roster.server.registry.KeptFailures;
-import dev.roster.server.registry.LiveInstances;
-import dev.roster.server.rollout.canary.KeptRollbacks;
-import dev.roster.server.security.KeptPeople;
+import dev.roster.server.restore.RestoreRules;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.raft.engine.AtomixReplicator;
+import dev.roster.server.store.state.ScratchStore;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.function.LongSupplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -32,11 +29,20 @@ class BackupConfiguration {
     }
 
     @Bean
-    Restoration restoration(Store store, DataDirectory data, AtomixReplicator replicator, InstantSource clock,
+    Restoration restoration(Store store, ClusterView cluster, DataDirectory data, AtomixReplicator replicator,
+            InstantSource clock,
             SecretVault vault) {
-        return new Restoration(store, data.scratch("received"), replicator::largestState, clock,
-                new NewerValues(vault), new KeptPeople(), new KeptRollbacks(), new KeptFlags(clock), new KeptAborts(),
-                new WithdrawnSchedules(), new KeptFailures(store), new LiveInstances(store, clock));
+        return new Restoration(store, cluster, data.scratch("received"), replicator::largestState, clock,
+                new RestoreRules(store, vault));
+    }
+
+    @Bean
+    LocalBackups localBackups(Backups backups, AtomixReplicator replicator, DataDirectory data) {
+        LongSupplier stateBytes = replicator.stateMachine()::bytes;
+        return new LocalBackups(
+                backups, new StagingDirectory(data.scratch("local"),
+                        ScheduledBackupConfiguration.sparedDisk(data, stateBytes), ScratchStore::restore),
+                stateBytes, data.path());
     }
 
     @Bean

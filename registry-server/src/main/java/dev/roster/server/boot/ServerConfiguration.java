@@ -4,6 +4,7 @@ import dev.roster.console.ConsoleConfiguration;
 import dev.roster.server.admission.CatchUp;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClientGate;
+import dev.roster.server.cluster.ClusterClock;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.OtherVoters;
 import dev.roster.server.cluster.Peers;
@@ -24,6 +25,8 @@ import dev.roster.server.store.raft.engine.AtomixReplicator;
 import dev.roster.server.trust.MasterKeyCheck;
 import dev.roster.server.upgrade.StartingVersion;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -52,8 +55,19 @@ class ServerConfiguration {
     }
 
     @Bean
-    InstantSource clock() {
-        return InstantSource.system();
+    ClusterClock clock() {
+        return new ClusterClock(InstantSource.system(), System::nanoTime);
+    }
+
+    @Bean
+    Job clockJob(ClusterClock clock, Peers peers, ClusterView cluster, MeterRegistry meters) {
+        clock.open(peers);
+        Gauge.builder("roster.cluster.clock.error", () -> clock.errorOf(peers.self()).orElse(Duration.ZERO).toSeconds())
+                .baseUnit("seconds")
+                .description("How far this member's own clock is ahead of the cluster's time; 0 within a second")
+                .register(meters);
+        return Job.every("cluster-clock", Duration.ofMillis(500), () -> clock.compare(peers, cluster.state()))
+                .startingAtOnce();
     }
 
     @Bean

@@ -1,24 +1,20 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.backup.Backups;
-import dev.roster.server.backup.schedule.StagingDirectory;
+import dev.roster.server.backup.schedule.LocalBackups;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.HaltOnFatal;
 import dev.roster.server.security.AuditLog;
-import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.raft.engine.AtomixReplicator;
-import dev.roster.server.store.state.ScratchStore;
 import dev.roster.server.upgrade.MigrationRunner;
 import dev.roster.server.upgrade.StartingVersion;
 import dev.roster.server.upgrade.UpgradeBackup;
 import dev.roster.server.upgrade.UpgradeFinalizer;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.function.LongSupplier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -26,11 +22,8 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class UpgradeConfiguration {
     @Bean
-    UpgradeBackup upgradeBackup(Backups backups, AtomixReplicator replicator, DataDirectory data) {
-        LongSupplier stateBytes = replicator.stateMachine()::bytes;
-        StagingDirectory staging = new StagingDirectory(data.scratch("upgrade"),
-                ScheduledBackupConfiguration.sparedDisk(data, stateBytes), ScratchStore::restore);
-        return new UpgradeBackup(backups, staging, stateBytes, data.path());
+    UpgradeBackup upgradeBackup(LocalBackups backups) {
+        return new UpgradeBackup(backups);
     }
 
     @Bean

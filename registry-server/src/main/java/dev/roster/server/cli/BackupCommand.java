@@ -50,7 +50,7 @@ final class BackupCommand implements Callable<String> {
                 fetch(written);
             } else {
                 try (DataDirectory data = StoppedMember.open(directory)) {
-                    new StoppedMember(data).backUp(written, 0);
+                    new StoppedMember(data).backUp(written);
                 }
             }
             BackupFile backup = BackupFile.check(written);

@@ -4,7 +4,9 @@ import dev.roster.cli.command.Refused;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.Restoration;
+import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.file.AtomicFile;
+import dev.roster.server.restore.RestoreRules;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.StoreException;
@@ -42,12 +44,6 @@ public final class ForceNewClusterCommand implements Callable<String> {
     /** Where the old state is kept afterwards. */
     private static final String KEPT = "raft-before-new-cluster";
 
-    /**
-     * Revisions skipped after this member's last one. Clients may have seen later revisions from other members, which
-     * must not be reused for different changes.
-     */
-    private static final long REVISIONS_AHEAD = 1_000_000;
-
     @Mixin
     private final DataDirectoryOption configured = new DataDirectoryOption();
 
@@ -81,7 +77,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
                         + " from an earlier time already. Nothing was changed. Move it away first.");
             }
             Path file = data.scratch("survivor").resolve("all.backup");
-            LoneMember.Origin origin = new StoppedMember(data).backUp(file, REVISIONS_AHEAD);
+            LoneMember.Origin origin = new StoppedMember(data).backUp(file);
             BackupFile backup = BackupFile.check(file);
             String found = describe(data.path(), origin, backup);
             if (!CONFIRMATION.equals(confirmation)) {
@@ -102,7 +98,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
                 %s has the data of %s, of a cluster of %s: %d keys at revision %d.
                 %sWhatever the others acknowledged without %s is lost, and so is the history that clients catch up by.%s"""
                 .formatted(data, origin.member(), origin.members(), backup.contents().keys(),
-                        backup.contents().header().revision().value() - REVISIONS_AHEAD,
+                        backup.contents().header().revision().value(),
                         origin.lastEntry().map(time -> "It last heard of a change of the log at " + time + ".\n")
                                 .orElse(""),
                         origin.member(),
@@ -126,8 +122,10 @@ public final class ForceNewClusterCommand implements Callable<String> {
         try (LoneMember founder = LoneMember.begin(built, origin)) {
             ReplicatedStore store = new ReplicatedStore(founder.replicator(), Runnable::run);
             Outcome.await(store.agreeOn(backup.contents().dataVersion()));
-            new Restoration(store, scratch,
-                    () -> AtomixReplicator.MAX_STATE_BYTES, InstantSource.system()).restore(backup, true);
+            InstantSource clock = InstantSource.system();
+            new Restoration(store, () -> StoppedMember.state(origin, null), scratch,
+                    () -> AtomixReplicator.MAX_STATE_BYTES, clock,
+                    new RestoreRules(store, SecretVault.closed(store, clock))).seed(backup);
             founder.takeSnapshot();
         } catch (MemberStartException | StoreException | UncheckedIOException e) {
             FileSystemUtils.deleteRecursively(built);

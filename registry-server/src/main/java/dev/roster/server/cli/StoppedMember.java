@@ -18,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 
 /** The data of a member that does not run, for commands that need no other member. */
@@ -49,7 +51,7 @@ public final class StoppedMember {
     public static void backUp(Path directory, Path file) throws IOException {
         try (DataDirectory data = open(directory)) {
             Path written = data.scratch("backup").resolve("all.backup");
-            new StoppedMember(data).backUp(written, 0);
+            new StoppedMember(data).backUp(written);
             AtomicFile.move(written, file);
         } catch (Refused e) {
             throw new IOException(e.getMessage(), e);
@@ -59,20 +61,17 @@ public final class StoppedMember {
     /**
      * Writes a backup of all that the member had.
      *
-     * @param ahead added to the revision that the backup records
      * @return the source of the data
      * @throws Refused if it can't be read; nothing was changed
      */
-    LoneMember.Origin backUp(Path file, long ahead) throws IOException, Refused {
+    LoneMember.Origin backUp(Path file) throws IOException, Refused {
         Path copy = data.scratch("stopped").resolve("copy");
         try (LoneMember member = LoneMember.ofCopy(data.path(), copy);
                 OutputStream output = Files.newOutputStream(file)) {
-            List<ClusterMember> members = member.origin().members().stream()
-                    .map(id -> new ClusterMember(id, null, true, false, null, null)).toList();
-            String self = member.origin().member();
-            ClusterState state = new ClusterState(null, self, self, 0, 0, members, 1, true);
+            ClusterState state = state(member.origin(),
+                    member.origin().clusters().stream().map(UUID::toString).reduce((_, last) -> last).orElse(null));
             new Backups(new ReplicatedStore(member.replicator(), Runnable::run), () -> state, Instant::now).begin()
-                    .ahead(ahead).writeTo(output);
+                    .writeTo(output);
             return member.origin();
         } catch (MemberStartException e) {
             throw new Refused("The data of this member can't be used: " + e.reason()
@@ -83,5 +82,11 @@ public final class StoppedMember {
         } finally {
             FileSystemUtils.deleteRecursively(copy);
         }
+    }
+
+    static ClusterState state(LoneMember.Origin origin, @Nullable String cluster) {
+        List<ClusterMember> members = origin.members().stream()
+                .map(id -> new ClusterMember(id, null, true, false, null, null)).toList();
+        return new ClusterState(cluster, origin.member(), origin.member(), 0, 0, members, 1, true);
     }
 }

@@ -28,9 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What is made of the answers of members, here of some that the test plays. */
 class MemberCheckTest {
-    private static final Member A = new Member("a", null, true, true, "0.1.0", 4, null, null, null);
-    private static final Member B = new Member("b", null, true, true, "0.1.0", 4, null, null, null);
-    private static final Member C = new Member("c", null, true, true, "0.1.0", 4, null, null, null);
+    private static final Member A = new Member("a", null, true, true, "0.1.0", 4, null, null, null, null);
+    private static final Member B = new Member("b", null, true, true, "0.1.0", 4, null, null, null, null);
+    private static final Member C = new Member("c", null, true, true, "0.1.0", 4, null, null, null, null);
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final AtomicInteger requests = new AtomicInteger();
@@ -137,7 +137,8 @@ class MemberCheckTest {
         assertThat(MemberCheck.presence(status("a", 1, A, B, away)).line()).startsWith("warning")
                 .contains("not from c");
         assertThat(MemberCheck
-                .presence(status("a", 1, A, B, new Member("c", null, true, true, null, 1, true, null, null))).line())
+                .presence(status("a", 1, A, B, new Member("c", null, true, true, null, 1, true, null, null, null)))
+                .line())
                 .startsWith("warning").contains("stalled: c");
         assertThat(MemberCheck.presence(status("a", 1, A, B)).line()).startsWith("warning").contains("odd number");
         assertThat(MemberCheck.presence(status(null, 1, A, B, away)).line()).startsWith("bad").contains("2 of the 3");
@@ -157,7 +158,7 @@ class MemberCheckTest {
 
     @Test
     void reportsReadReplicasApartFromTheQuorum() {
-        var status = status("a", 1, A, new Member("r", null, false, false, null, null, false, true, null));
+        var status = status("a", 1, A, new Member("r", null, false, false, null, null, false, true, null, null));
 
         assertThat(MemberCheck.presence(status).level()).isEqualTo(Level.GOOD);
         assertThat(MemberCheck.replicas(status).orElseThrow().line()).startsWith("warning")

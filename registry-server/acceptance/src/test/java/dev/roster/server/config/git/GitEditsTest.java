@@ -29,6 +29,8 @@ import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.config.undo.UndoOptions;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.fixture.git.GitHost;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.Txn;
@@ -44,7 +46,8 @@ class GitEditsTest extends GitFixture {
     private static final ReviewRules REVIEW = new ReviewRules(true, 1, false, 0);
 
     private void commit(ItemChange change) {
-        member.releases.commit(_ -> new ChangePlan("editor", List.of(change), List.of(), _ -> List.of()));
+        member.releases.commit(_ -> new ChangePlan(new Caller("editor", Role.EDITOR, Caller.Means.NONE, "", null),
+                List.of(change), List.of(), _ -> List.of()));
     }
 
     @Test
@@ -86,7 +89,8 @@ class GitEditsTest extends GitFixture {
 
         assertThatThrownBy(() -> member.releases.commit(_ -> {
             set(settings(host.httpUrl(), "", Edits.REFUSE), KEPT);
-            return new ChangePlan("editor", List.of(new ItemChange.Delete(item("orders"), 1L, null)), List.of(),
+            return new ChangePlan(new Caller("editor", Role.EDITOR, Caller.Means.NONE, "", null),
+                    List.of(new ItemChange.Delete(item("orders"), 1L, null)), List.of(),
                     _ -> List.of());
         })).isInstanceOf(FollowsGitException.class);
     }

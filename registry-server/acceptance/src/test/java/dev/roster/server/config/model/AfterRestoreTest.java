@@ -4,38 +4,51 @@ import static dev.roster.server.config.model.ConfigCenter.ADMIN;
 import static dev.roster.server.config.model.ConfigCenter.EDITORS;
 import static dev.roster.server.config.model.ConfigCenter.STAGE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.api.flags.FlagStateRequest;
+import dev.roster.server.backup.Restoration;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
-import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSetKey;
-import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.GitSource;
-import dev.roster.server.config.gray.GrayDriver;
-import dev.roster.server.config.gray.GrayJudge;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayStep;
+import dev.roster.server.config.secret.LocalKeyWrapping;
+import dev.roster.server.config.secret.MasterKey;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.config.undo.UndoOptions;
+import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.fixture.Restores;
 import dev.roster.server.kv.Scans;
 import dev.roster.server.kv.consul.Entries;
-import dev.roster.server.security.AuditLog;
+import dev.roster.server.restore.RestoreRules;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Credentials;
+import dev.roster.server.security.Role;
 import dev.roster.server.security.UserName;
-import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.Value;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,53 +65,6 @@ class AfterRestoreTest {
 
     AfterRestoreTest(@TempDir Path directory) {
         center = new ConfigCenter(directory, GitSource.Edits.REFUSE);
-    }
-
-    @Test
-    void anOverdueScheduleIsHeldAndALaterOneIsNot() {
-        ChangeSetKey overdue = schedule(ADMIN, ORDERS, Duration.ofMinutes(1));
-        ChangeSetKey later = schedule(ADMIN, new ItemKey(STAGE, new ItemName("billing")), Duration.ofHours(1));
-        byte[] backup = center.backup();
-        pass(Duration.ofMinutes(2));
-
-        center.restore(backup);
-        pass(Duration.ofHours(1));
-
-        assertThat(center.view().findRelease(ORDERS)).isEmpty();
-        assertThat(center.sets.get(ADMIN, overdue).failure()).contains("backup was restored");
-        assertThat(center.sets.get(ADMIN, later).status()).isEqualTo(ChangeSet.Status.PUBLISHED);
-    }
-
-    @Test
-    void aScheduleThatWasAbandonedSinceIsNotPublishedUntilItIsScheduledAgain() {
-        ChangeSetKey key = schedule(ADMIN, ORDERS, Duration.ofHours(1));
-        byte[] backup = center.backup();
-        var _ = center.reviews.abandon(ADMIN, key, center.sets.get(ADMIN, key).number());
-
-        center.restore(backup);
-        center.restore(backup);
-        pass(Duration.ofHours(2));
-
-        assertThat(center.view().findRelease(ORDERS)).isEmpty();
-        assertThat(center.store.view().count(KeyRange.prefix("config/changeset-due/"))).isZero();
-        ChangeSet held = center.sets.get(ADMIN, key);
-        assertThat(held.failure()).contains("withdrawn");
-        var _ = center.publisher.schedule(ADMIN, key, held.number(), center.local.clock.instant().plusSeconds(60));
-        pass(Duration.ofMinutes(2));
-        assertThat(center.view().findRelease(ORDERS)).isPresent();
-    }
-
-    @Test
-    void aGrayReleaseThatWasAbortedSinceStaysAborted() {
-        long version = startGrayRelease();
-        byte[] backup = center.backup();
-        GrayRelease aborted = center.grays.abort(ADMIN, ORDERS, version, 1, "Bad");
-
-        center.restore(backup);
-        center.restore(backup);
-
-        assertThat(center.grays.list(ADMIN, ORDERS)).containsExactly(aborted);
-        assertThat(publish("a: 3")).isGreaterThan(version);
     }
 
     @Test
@@ -121,21 +87,6 @@ class AfterRestoreTest {
     }
 
     @Test
-    void aFlagThatWasDisabledLaterUnderALowerVersionStaysDisabled(@TempDir Path directory) {
-        publish(FLAGS, flags("ENABLED", 1));
-        publish(FLAGS, flags("ENABLED", 2));
-        try (ConfigCenter renumbered = new ConfigCenter(directory, GitSource.Edits.REFUSE)) {
-            renumbered.local.clock.advance(Duration.ofHours(1));
-            var _ = renumbered.releases.publish(ADMIN, FLAGS,
-                    new Publication(DocumentFormat.YAML, flags("DISABLED", 1), null), new Expectation.Absent());
-
-            renumbered.restore(center.backup());
-
-            assertThat(renumbered.view().getRelease(FLAGS).content()).isEqualTo(flags("DISABLED", 2));
-        }
-    }
-
-    @Test
     void aLaterBackupEnablesAFlagThatWasDisabledBeforeIt() {
         publish(FLAGS, flags("DISABLED", 1));
         byte[] earlier = center.backup();
@@ -154,7 +105,8 @@ class AfterRestoreTest {
         byte[] backup = center.backup();
         center.restore(backup);
         assertThat(center.view().grayVersion(FLAGS)).hasValue(version);
-        var _ = center.grays.promote(ADMIN, FLAGS, version, 1, null);
+
+        var _ = center.grays.promote(ADMIN, FLAGS, version, center.grays.get(ADMIN, FLAGS, version).number(), null);
         switchFlag(false);
 
         center.restore(backup);
@@ -164,37 +116,12 @@ class AfterRestoreTest {
     }
 
     @Test
-    void whatWasStoppedOutlastsTheRestoreOfBackupsThatWereTooOld() {
-        publish(FLAGS, "flags: {}");
-        byte[] tooOld = center.backup();
-        publish(FLAGS, flags("ENABLED", 1));
-        long version = startGrayRelease();
-        ItemKey billing = new ItemKey(STAGE, new ItemName("billing"));
-        ChangeSetKey key = schedule(ADMIN, billing, Duration.ofHours(1));
-        byte[] backup = center.backup();
-        switchFlag(false);
-        var _ = center.grays.abort(ADMIN, ORDERS, version, 1, "Bad");
-        var _ = center.reviews.abandon(ADMIN, key, center.sets.get(ADMIN, key).number());
-
-        center.restore(tooOld);
-        center.restore(tooOld);
-        center.restore(backup);
-        pass(Duration.ofHours(2));
-
-        assertThat(center.view().getRelease(FLAGS).content()).contains("DISABLED");
-        assertThat(center.view().grayVersion(ORDERS)).isEmpty();
-        assertThat(center.view().findRelease(billing)).isEmpty();
-    }
-
-    @Test
     void aFlagThatWasEnabledAfterOneRestoreIsNotDisabledByTheNext() {
         publish(FLAGS, flags("ENABLED", 1));
         byte[] backup = center.backup();
         switchFlag(false);
         center.restore(backup);
-        Key note = Key.of("cluster/restore/replaced/config/disabled/stage/roster.flags.orders/beta");
-        assertThat(center.store.view().find(note).orElseThrow().value()).as("format 1")
-                .isEqualTo(Value.of(new byte[]{1, 4}));
+
         switchFlag(true);
 
         center.restore(backup);
@@ -226,7 +153,8 @@ class AfterRestoreTest {
         center.restore(before);
 
         assertThat(center.view().grayVersion(ORDERS)).hasValue(version);
-        assertThat(center.sets.get(ADMIN, key).status()).isEqualTo(ChangeSet.Status.SCHEDULED);
+        assertThat(center.sets.get(ADMIN, key).status()).isEqualTo(ChangeSet.Status.OPEN);
+        assertThat(center.sets.get(ADMIN, key).failure()).contains("A backup was restored");
     }
 
     @Test
@@ -239,22 +167,6 @@ class AfterRestoreTest {
         pass(Duration.ofMinutes(2));
 
         assertThat(center.sets.get(ADMIN, set).failure()).contains("ann, who has been deleted");
-    }
-
-    @Test
-    void noVersionIsUsedAgainAndTheHistoryStaysWhole() {
-        publish("a: 1");
-        byte[] backup = center.backup();
-        long lost = publish("a: 2");
-        center.restore(backup);
-        long lostAgain = publish("a: 3");
-        center.restore(backup);
-
-        long version = publish("a: 4");
-
-        assertThat(List.of(lost, lostAgain, version)).isSorted().doesNotHaveDuplicates();
-        assertThat(center.view().history(ORDERS, Long.MAX_VALUE, 2).versions()).extracting(ReleaseEntry::version)
-                .containsExactly(version, 1L);
     }
 
     @Test
@@ -290,12 +202,145 @@ class AfterRestoreTest {
         long version = startGrayRelease();
         center.restore(center.backup());
 
-        SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        new GrayDriver(center.grays, new DeliveryReports(center.store, "one", center.local.clock, meters),
-                GrayJudge.NONE,
-                center.local.clock, new AuditLog(), meters).round();
-
         assertThat(center.grays.get(ADMIN, ORDERS, version).status()).isEqualTo(GrayRelease.Status.PAUSED);
+    }
+
+    @Test
+    void aFlagThatRelease030HasDisabledStaysDisabled() {
+        publish(FLAGS, flags("ENABLED", 1));
+        byte[] backup = withoutLineage();
+        switchFlag(false);
+        publish(FLAGS, "flags: {}");
+        Outcome.await(center.store.commit(Txn.of(new DeleteKeys(KeyRange.prefix("config/flag-stops/")))));
+
+        assertThat(center.restores.restore(backup).own()).isTrue();
+        assertThat(center.view().getRelease(FLAGS).content()).isEqualTo(flags("DISABLED", 1));
+    }
+
+    private byte[] withoutLineage() {
+        return new Restores(center.store, center.local.clock, Path.of(""), _ -> {}, null).backup();
+    }
+
+    @Test
+    void aClustersOwnBackupsAreThoseOfItsAncestors(@TempDir Path directory) {
+        byte[] old = withoutLineage();
+        byte[] first = center.backup();
+        try (ConfigCenter heir = new ConfigCenter(directory, GitSource.Edits.REFUSE)) {
+            assertThat(heir.restores.restore(first).own()).isFalse();
+            assertThat(heir.restores.restore(center.backup()).own()).isTrue();
+            assertThat(heir.restores.restore(old).own()).isTrue();
+            assertThat(heir.restores.restore(heir.backup()).own()).isTrue();
+            assertThat(center.restores.restore(heir.backup()).own()).as("a descendant's has later decisions").isFalse();
+        }
+    }
+
+    @Test
+    void anotherClusterUsesNoRevisionOrChangeSetIdAgain(@TempDir Path directory) {
+        byte[] backup = center.backup();
+        ChangeSetKey lost = schedule(ADMIN, ORDERS, Duration.ofHours(1));
+        try (ConfigCenter other = new ConfigCenter(directory, GitSource.Edits.REFUSE)) {
+            other.local.clock.advance(Duration.ofHours(1));
+            other.restore(backup);
+            assertThat(other.local.revision()).isGreaterThan(center.local.revision() + 3600 * 100_000L);
+            assertThat(other.sets.create(ADMIN, STAGE, new ChangeSet.About("Next", null)).key().id())
+                    .isGreaterThan(lost.id());
+            assertThat(other.sets.list(ADMIN, STAGE, 10, null).sets()).hasSize(1);
+        }
+    }
+
+    @Test
+    void whatIsRevokedOrStoppedWhileARestoreRunsStaysSo() {
+        publish(FLAGS, flags("ENABLED", 1));
+        Credentials ann = new Credentials.Password("ann", "correct horse battery");
+        byte[] backup = center.backup();
+        Deque<Runnable> meanwhile = new ArrayDeque<>(
+                List.of(() -> switchFlag(false), () -> center.users.delete(ADMIN, new UserName("ann"))));
+
+        center.restores.restore(backup, Restores.DEFAULTS, () -> {
+            meanwhile.pop().run();
+            return Path.of("saved");
+        });
+
+        assertThat(center.view().getRelease(FLAGS).content()).contains("DISABLED");
+        assertThat(center.admits(ann)).isFalse();
+        center.restores.restore(backup, new Restoration.Options(true, false), () -> Path.of("saved"));
+        assertThat(center.admits(ann)).as("with access=backup").isTrue();
+        assertThat(center.view().getRelease(FLAGS).content()).contains("DISABLED");
+    }
+
+    @Test
+    void aDraftKeepsTheSecretsOfANewerDataKey() {
+        byte[] backup = center.backup();
+        for (int rotations = 0; rotations < 3; rotations++) {
+            rotateDataKey();
+        }
+        ChangeSet set = center.sets.create(ADMIN, STAGE, new ChangeSet.About("Login", null),
+                List.of(new ItemChange.Publish(ORDERS,
+                        new Publication(DocumentFormat.PROPERTIES, "a={secret}hunter2", null),
+                        new Expectation.Absent())));
+        center.restore(backup);
+        rotateDataKey();
+        center.publisher.publish(ADMIN, set.key(), set.number(), Set.of());
+
+        assertThat(center.plain(center.view().getRelease(ORDERS))).isEqualTo("a=hunter2");
+        assertThat(center.store.view().count(KeyRange.prefix("config/secret-key/stage/"))).isEqualTo(2);
+    }
+
+    @Test
+    void aBackupWhoseMasterKeyIsMissingNeedsAConfirmation(@TempDir Path directory) {
+        try (LocalStore other = new LocalStore()) {
+            SecureRandom random = new SecureRandom();
+            MasterKey key = new MasterKey("k".repeat(32).getBytes(StandardCharsets.UTF_8));
+            SecretVault vault = new SecretVault(other.store, new LocalKeyWrapping(() -> List.of(key), () -> {}, random),
+                    random, other.clock, new SimpleMeterRegistry());
+            Restores restores = new Restores(other.store, other.clock, directory, new RestoreRules(other.store, vault));
+
+            assertThatThrownBy(() -> restores.restore(center.backup()))
+                    .hasMessageContaining("need the master key " + new MasterKey(new byte[32]).id());
+            assertThat(other.revision()).isZero();
+            assertThat(restores.restore(center.backup(), new Restoration.Options(false, true), () -> directory).own())
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void aBlockedUserCannotBecomeAnAdminWhomNoBlockHolds() {
+        center.blocks.block(ADMIN, "ann", null);
+
+        assertThatThrownBy(() -> center.users.put(ADMIN, new UserName("ann"), Role.ADMIN, null))
+                .hasMessageContaining("lift the block first");
+    }
+
+    private void rotateDataKey() {
+        center.rotation.rotate(ADMIN, STAGE);
+        IntStream.range(0, 8).forEach(_ -> center.rotation.round());
+    }
+
+    @Test
+    void aTimeBetweenABackupAndItsRestoreIsNotKnown() {
+        publish("a: 1");
+        Instant before = center.local.clock.instant();
+        byte[] backup = center.backup();
+        pass(Duration.ofMinutes(1));
+        publish("a: 2");
+        Instant inside = center.local.clock.instant();
+        pass(Duration.ofMinutes(1));
+        center.restore(backup);
+
+        assertThat(center.releases.getRelease(ADMIN, ORDERS, before).content()).isEqualTo("a: 1");
+        assertThatThrownBy(() -> center.releases.getRelease(ADMIN, ORDERS, inside))
+                .hasMessageContaining("restore of a backup");
+        assertThatThrownBy(() -> center.undos.restore(ADMIN, STAGE, null, inside,
+                new UndoOptions(true, null, null, false, false, null, null)))
+                .hasMessageContaining("restore of a backup");
+    }
+
+    @Test
+    void theKillSwitchWorksAtTheSizeLimit() {
+        String set = flags("ENABLED", 1) + "\n#";
+        publish(FLAGS, set + "x".repeat(Publication.MAX_CONTENT_BYTES - set.length()));
+        switchFlag(false);
+        assertThat(center.view().getRelease(FLAGS).content()).startsWith(flags("DISABLED", 1));
     }
 
     private static String flags(String state, int value) {

@@ -35,6 +35,8 @@ final class ChangeModel {
     /** What each version has ever stood for, also before a restore. */
     private final Map<String, String> tags = new HashMap<>();
     private final Set<String> revealed = new HashSet<>();
+    private final Set<Act> authors = new HashSet<>();
+    private final Set<Act> approvals = new HashSet<>();
     private State state = new State();
 
     /** The part of the model that a restore takes back. */
@@ -46,16 +48,13 @@ final class ChangeModel {
 
         /** The staged texts that a user has promoted or rolled back to. They may then travel to other items and namespaces. */
         private final Set<String> chosen = new HashSet<>();
-        private final Set<Act> authors = new HashSet<>();
-        private final Set<Act> approvals = new HashSet<>();
 
         State copy() {
             State copy = new State();
             copy.lastSeen.putAll(lastSeen);
             copy.currents.putAll(currents);
             copy.chosen.addAll(chosen);
-            copy.authors.addAll(authors);
-            copy.approvals.addAll(approvals);
+
             return copy;
         }
     }
@@ -71,7 +70,16 @@ final class ChangeModel {
     }
 
     void restore(State saved) {
+        Set<String> chosen = state.chosen;
         state = saved.copy();
+        // Drafts stay, with the texts that they have copied.
+        for (NamespaceName namespace : ConfigCenter.NAMESPACES) {
+            center.sets.pending(ConfigCenter.ADMIN, namespace).forEach(set -> set.drafts().forEach(draft -> chosen
+                    .stream()
+                    .filter(String.valueOf(
+                            center.sets.getDraft(ConfigCenter.ADMIN, set.key(), draft.item()).content())::contains)
+                    .forEach(state.chosen::add)));
+        }
     }
 
     void reveal(String password) {
@@ -84,16 +92,16 @@ final class ChangeModel {
     }
 
     void wrote(ChangeSetKey set, Caller user) {
-        state.authors.add(new Act(set, user.name()));
-        state.approvals.removeIf(approval -> approval.set.equals(set));
+        authors.add(new Act(set, user.name()));
+        approvals.removeIf(approval -> approval.set.equals(set));
     }
 
     void approved(ChangeSetKey set, Caller user) {
-        state.approvals.add(new Act(set, user.name()));
+        approvals.add(new Act(set, user.name()));
     }
 
     void deleted(Caller user) {
-        state.approvals.removeIf(approval -> approval.user.equals(user.name()));
+        approvals.removeIf(approval -> approval.user.equals(user.name()));
     }
 
     /** @param overwrote whether the step was asked to delete history */
@@ -169,7 +177,7 @@ final class ChangeModel {
                 set -> set.published().contains(new ChangeSet.PublishedDraft(item.name(), entry.version())), 1, null)
                 .sets();
         assertThat(from).as("the change set of version %d of %s", entry.version(), item).hasSize(1);
-        assertThat(state.approvals).as("a second person for %s", from.getFirst())
-                .anyMatch(approval -> approval.set.equals(from.getFirst().key()) && !state.authors.contains(approval));
+        assertThat(approvals).as("a second person for %s", from.getFirst())
+                .anyMatch(approval -> approval.set.equals(from.getFirst().key()) && !authors.contains(approval));
     }
 }

@@ -1,14 +1,11 @@
 package dev.roster.server.config.model;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.backup.Backups;
-import dev.roster.server.backup.Restoration;
-import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergencies;
-import dev.roster.server.config.KeptFlags;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.SealedVersions;
@@ -20,7 +17,6 @@ import dev.roster.server.config.changeset.ChangeSetReviews;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.changeset.ScheduledPublications;
 import dev.roster.server.config.changeset.SealedDrafts;
-import dev.roster.server.config.changeset.WithdrawnSchedules;
 import dev.roster.server.config.changeset.WorkingCopies;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.effective.EffectiveConfigs;
@@ -38,7 +34,6 @@ import dev.roster.server.config.git.SealedSources;
 import dev.roster.server.config.git.jgit.Clones;
 import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.config.gray.GrayReleases;
-import dev.roster.server.config.gray.KeptAborts;
 import dev.roster.server.config.gray.PlannedGrayReleases;
 import dev.roster.server.config.nacos.NacosBetas;
 import dev.roster.server.config.nacos.NacosItems;
@@ -53,19 +48,39 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.transfer.ConfigImports;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.fixture.Restores;
 import dev.roster.server.fixture.git.GitHost;
-import dev.roster.server.registry.KeptFailures;
-import dev.roster.server.registry.LiveInstances;
+import dev.roster.server.restore.RestoreRules;
+import dev.roster.server.rollout.analysis.MetricQueries;
+import dev.roster.server.rollout.analysis.RequestHistory;
+import dev.roster.server.rollout.analysis.ServedRequests;
+import dev.roster.server.rollout.analysis.Stalls;
+import dev.roster.server.rollout.canary.Canaries;
+import dev.roster.server.rollout.canary.CanaryDriver;
+import dev.roster.server.rollout.canary.CanaryState;
+import dev.roster.server.rollout.canary.InstanceReturns;
+import dev.roster.server.rollout.canary.StepJudge;
+import dev.roster.server.rollout.canary.StepSamples;
 import dev.roster.server.rollout.flags.FlagSwitch;
+import dev.roster.server.security.AccessException;
+import dev.roster.server.security.AccountAuthenticator;
+import dev.roster.server.security.Accounts;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
+import dev.roster.server.security.Blocks;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.CallerResolver;
+import dev.roster.server.security.ConsoleSessions;
+import dev.roster.server.security.Credentials;
 import dev.roster.server.security.Grant;
 import dev.roster.server.security.PasswordHasher;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Rights;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
+import dev.roster.server.security.StoreAuthenticator;
+import dev.roster.server.security.Tokens;
+import dev.roster.server.security.UsedTokens;
 import dev.roster.server.security.UserName;
 import dev.roster.server.security.Users;
 import dev.roster.server.store.Key;
@@ -73,15 +88,14 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Value;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -131,7 +145,11 @@ final class ConfigCenter implements AutoCloseable {
     final ApolloReleases apolloReleases;
     final GitFetcher fetcher;
     final GitSources sources;
-    private final Restoration restoration;
+    final Tokens tokens = new Tokens(store, random, local.clock);
+    final Blocks blocks;
+    final Canaries canaries;
+    final CanaryDriver canaryDriver;
+    final Restores restores;
 
     ConfigCenter(Path directory, Edits edits) {
         Clones clones = new Clones(() -> directory,
@@ -156,10 +174,19 @@ final class ConfigCenter implements AutoCloseable {
         apolloReleases = new ApolloReleases(store, copies, releases, PROD);
         fetcher = new GitFetcher(store, access, releases, new AuditLog(), stamp, random::nextLong, local.clock,
                 metrics);
-        restoration = new Restoration(store, directory, () -> Long.MAX_VALUE, local.clock, new KeptFlags(local.clock),
-                new KeptAborts(),
-                new WithdrawnSchedules(), new KeptFailures(store), new LiveInstances(store, local.clock));
-
+        restores = new Restores(store, local.clock, directory, new RestoreRules(store, vault));
+        ConsoleSessions sessions = new ConsoleSessions(store, tokens, new AuditLog(), local.clock);
+        blocks = new Blocks(store, new Accounts(store, sessions, List.of()), sessions, local.clock);
+        Peers alone = new Alone();
+        StepJudge judge = new StepJudge(new StepSamples(store, alone, _ -> true, local.clock),
+                new ServedRequests(store, new RequestHistory(alone, _ -> true, local.clock), CanaryState::runs, alone,
+                        _ -> true, local.clock),
+                new InstanceReturns(store, local.clock), new MetricQueries((_, _) -> {
+                    throw new AssertionError("no plan has a query");
+                }, local.clock, Runnable::run), local.clock);
+        canaries = new Canaries(store, judge, local.clock);
+        canaryDriver = new CanaryDriver(store, canaries, judge, new Stalls(local.clock), local.clock, new AuditLog(),
+                meters);
         Stream.concat(Stream.of(ADMIN, ON_CALL), EDITORS.stream()).forEach(this::createUser);
         NAMESPACES.forEach(namespace -> vault.seal(store.view(), new SecretPlace(namespace, "first"),
                 DocumentFormat.PROPERTIES, "a={secret}b"));
@@ -192,22 +219,44 @@ final class ConfigCenter implements AutoCloseable {
     }
 
     byte[] backup() {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try {
-            new Backups(store,
-                    () -> new ClusterView.ClusterState(null, "one", "one", 1, local.revision(), List.of(), 1, true),
-                    local.clock).begin().writeTo(bytes);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
+        return restores.backup();
     }
 
     void restore(byte[] backup) {
+        var _ = restores.restore(backup);
+    }
+
+    /** Returns whether the server would let someone in. */
+    boolean admits(Credentials credentials) {
         try {
-            var _ = restoration.receive(new ByteArrayInputStream(backup)).orElseThrow();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            CallerResolver callers = new CallerResolver(store, local.clock, new UsedTokens(store, local.clock, meters));
+            var _ = new AccountAuthenticator(
+                    new StoreAuthenticator(store, callers, new PasswordHasher(random, 1), new AuditLog(), random,
+                            local.clock, _ -> {}, 1, () -> true),
+                    store, callers, local.clock).authenticate(credentials, "127.0.0.1");
+            return true;
+        } catch (AccessException e) {
+            return false;
+        }
+    }
+
+    private static final class Alone implements Peers {
+        @Override
+        public String self() {
+            return "one";
+        }
+
+        @Override
+        public Set<String> others() {
+            return Set.of();
+        }
+
+        @Override
+        public void answer(String subject, UnaryOperator<byte[]> answer) {}
+
+        @Override
+        public CompletableFuture<byte[]> ask(String member, String subject, byte[] question) {
+            throw new AssertionError("there is no member " + member);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.Fetch;
@@ -218,6 +219,14 @@ class GitAfterRestoreTest {
         center.fetcher.fetch(ADMIN, REPO, center.host.head());
 
         assertThat(content(set)).contains("gamma", "DISABLED");
+    }
+
+    @Test
+    void aRepositoryDoesNotComeBackWhereReviewIsRequiredNow() {
+        center.sources.remove(ADMIN, REPO);
+        new NamespaceRules(center.store).set(ADMIN, REPO, 0, new NamespaceRules.ReviewRules(true, 1, false, 0));
+        center.restore(backup);
+        assertThat(center.sources.find(ADMIN, REPO)).isEmpty();
     }
 
     private void restoreBehindRejectedHead() {

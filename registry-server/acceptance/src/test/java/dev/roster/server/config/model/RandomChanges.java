@@ -9,6 +9,8 @@ import static dev.roster.server.config.model.ConfigCenter.REPO;
 import static dev.roster.server.config.model.ConfigCenter.STAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.api.canary.CanaryActionRequest;
+import dev.roster.api.canary.CanaryActionRequest.CanaryAction;
 import dev.roster.api.flags.FlagStateRequest;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
@@ -20,6 +22,7 @@ import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.apollo.NamespaceText;
@@ -44,10 +47,21 @@ import dev.roster.server.config.transfer.ImportOptions;
 import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.config.undo.UndoOptions;
 import dev.roster.server.config.undo.Undone;
+import dev.roster.server.history.Decision.Kind;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Credentials;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.Tokens;
 import dev.roster.server.security.UserName;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -64,9 +78,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Does random things to a configuration center, and checks the model after each. */
@@ -79,9 +96,14 @@ final class RandomChanges {
     private final Map<String, Integer> accepted;
     private final List<Step> steps = new ArrayList<>();
     private final Deque<String> trace = new ArrayDeque<>();
-    private byte[] backup;
-    private ChangeModel.State saved;
+    private final DecisionModel decisions;
+    private final List<Saved> backups = new ArrayList<>();
+    private final List<Tokens.Issued> tokens = new ArrayList<>();
+    private final Map<String, Credentials> guests = new TreeMap<>();
     private boolean overwrote;
+    private boolean mayEnable;
+
+    private record Saved(byte[] backup, ChangeModel.State model) {}
 
     private record Step(String name, BiConsumer<Caller, ItemKey> action) {}
 
@@ -91,14 +113,23 @@ final class RandomChanges {
         this.center = center;
         this.accepted = accepted;
         this.model = new ChangeModel(center);
+        this.decisions = new DecisionModel(center);
         this.texts = new RandomTexts(random, center, model);
         commit();
         model.check(false);
-        this.backup = center.backup();
-        this.saved = model.save();
-        add(22, "publish", (user, item) -> apply(user, change(user, item), reason(user)));
+        backups.add(new Saved(center.backup(), model.save()));
+        for (String version : List.of("1", "2", "3")) {
+            new ServiceCatalog(center.store, center.local.clock, random).register(ADMIN,
+                    new InstanceKey(DecisionModel.SERVICE, new InstanceId(version)),
+                    new Registration(new Endpoint("127.0.0.1", 1, false, Map.of()), Duration.ofDays(1),
+                            InstanceStatus.UP, new Traits(null, null, version, List.of(), 1, Map.of()), List.of()));
+        }
+        add(22, "publish", (user, item) -> {
+            mayEnable = true;
+            apply(user, change(user, item), reason(user));
+        });
         add(5, "roll back", this::rollBack);
-        add(2, "delete", (user, item) -> apply(user, new ItemChange.Delete(item, version(item), null), reason(user)));
+        add(4, "delete", (user, item) -> apply(user, new ItemChange.Delete(item, version(item), null), reason(user)));
         add(4, "undelete",
                 (user, item) -> apply(user, new ItemChange.Undelete(item, version(item), null), reason(user)));
         add(12, "draft", this::draft);
@@ -114,7 +145,7 @@ final class RandomChanges {
                 new NacosName(NacosName.DEFAULT_GROUP, "orders-eu.properties"),
                 texts.next(user, item(item.namespace(), "orders-eu")).content(), "", "", "")));
         add(2, "Apollo", this::apollo);
-        add(1, "Git commit", (_, _) -> commit());
+        add(2, "Git commit", (_, _) -> commit());
         add(1, "history policy", (_, item) -> {
             HistoryPolicies policies = new HistoryPolicies(center.store);
             var _ = policies.set(ADMIN, item.namespace(), policies.get(ADMIN, item.namespace()).number(),
@@ -124,17 +155,21 @@ final class RandomChanges {
         add(1, "key rotation", (_, item) -> center.rotation.rotate(ADMIN, item.namespace()));
         add(4, "jobs", (_, _) -> {
             center.rotation.round();
+            mayEnable = true;
             center.schedule.round();
         });
         add(2, "clock jump", (_, _) -> center.local.clock
                 .advance(pick(List.of(Duration.ofHours(2), Duration.ofHours(2), Duration.ofDays(100),
                         Duration.ofMinutes(-5)))));
         add(1, "replace a user", (_, _) -> replace(pick(EDITORS)));
-        add(1, "backup", (_, _) -> {
-            backup = center.backup();
-            saved = model.save();
-        });
-        add(1, "restore a backup", (_, _) -> restoreBackup());
+        add(6, "act on a canary", this::actOnCanary);
+        add(2, "issue or revoke a token", (_, _) -> issueOrRevoke());
+        add(3, "admit or shut out a user", (_, _) -> admitOrShutOut());
+        add(1, "review rules", (_, _) -> decisions.require(new NamespaceRules(center.store).set(ADMIN, PROD,
+                NamespaceRules.read(center.store.view(), PROD).number(),
+                new NamespaceRules.ReviewRules(true, 1, false, 0))));
+        add(2, "backup", (_, _) -> backups.add(new Saved(center.backup(), model.save())));
+        add(3, "restore a backup", (_, _) -> restoreBackup());
     }
 
     private void add(int weight, String name, BiConsumer<Caller, ItemKey> action) {
@@ -148,6 +183,7 @@ final class RandomChanges {
         Caller user = random.nextInt(3) == 0 ? pick(List.of(ADMIN, ADMIN, ON_CALL)) : pick(EDITORS);
         ItemKey item = item(random.nextInt(12) == 0 ? REPO : pick(List.of(STAGE, PROD)), pick(ChangeModel.ITEMS));
         overwrote = false;
+        mayEnable = false;
         try {
             Object outcome = AuditContext.during(new AuditContext.Act(user, step.name, Map.of(), null),
                     () -> outcome(() -> {
@@ -156,7 +192,9 @@ final class RandomChanges {
                     }));
             accepted.merge(step.name, outcome instanceof Rejected ? 0 : 1, Integer::sum);
             trace.add(step.name + " by " + user.name() + " of " + item + ": " + outcome);
+            center.canaryDriver.round();
             model.check(overwrote);
+            decisions.check(mayEnable);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(e + "\nin " + step.name + " by " + user.name() + " of " + item + ", after\n"
                     + String.join("\n", trace), e);
@@ -172,7 +210,7 @@ final class RandomChanges {
         try {
             return call.get();
         } catch (ConfigException | ChangeSetException | GrayException | AccessException | InvalidArgumentException
-                | ImportException | SecretException e) {
+                | ImportException | SecretException | ProblemException e) {
             return new Rejected(e.toString());
         }
     }
@@ -211,9 +249,73 @@ final class RandomChanges {
 
     private void rollBack(Caller user, ItemKey item) {
         long target = pick(center.view().history(item, Long.MAX_VALUE, 5).versions()).version();
-        keepingFlagsOff(user.equals(ON_CALL), item.namespace(),
+        List<String> before = passwords(item);
+        keepingFlagsOff(true, item.namespace(),
                 () -> apply(user, new ItemChange.RollBack(item, version(item), target, null), reason(user)));
+        assertThat(passwords(item)).as("the current secrets").containsAll(before);
         model.choose(center.view().getRelease(item));
+    }
+
+    private List<String> passwords(ItemKey item) {
+        return center.view().findRelease(item).stream()
+                .flatMap(release -> Pattern.compile("pw-[0-9]+-x").matcher(center.plain(release)).results()
+                        .map(MatchResult::group).filter(password -> !release.content().contains(password)))
+                .toList();
+    }
+
+    private void actOnCanary(Caller user, ItemKey item) {
+        CanaryAction action = pick(List.of(CanaryAction.values()));
+        String version = center.canaries.get(ADMIN, DecisionModel.SERVICE).version();
+        center.canaries.act(user, DecisionModel.SERVICE, new CanaryActionRequest(action, version, reason(user)));
+        decisions.decided(version, switch (action) {
+            case RESTART -> Kind.STARTED;
+            case ADVANCE -> Kind.ADVANCED;
+            case PAUSE -> Kind.PAUSED;
+            case RESUME -> Kind.RESUMED;
+            case PROMOTE -> Kind.PROMOTED;
+            case ROLL_BACK -> Kind.ROLLED_BACK;
+        }, user);
+    }
+
+    private void issueOrRevoke() {
+        if (tokens.size() < 3) {
+            tokens.add(
+                    center.tokens.issue(new Caller(ADMIN.name(), Role.ADMIN, Caller.Means.PASSWORD, "127.0.0.1", null),
+                            "A job", Role.READER, null));
+        } else {
+            Tokens.Issued revoked = tokens.remove(random.nextInt(tokens.size()));
+            center.tokens.revoke(ADMIN, revoked.token().id());
+            decisions.admits(new Credentials.Bearer(revoked.secret()), false);
+        }
+    }
+
+    /** A guest is an admin, who later gets another password, is deleted, or is demoted and blocked. */
+    private void admitOrShutOut() {
+        if (guests.size() < 2) {
+            setPassword("guest-" + random.nextInt(Integer.MAX_VALUE));
+            return;
+        }
+        String name = pick(List.copyOf(guests.keySet()));
+        decisions.admits(guests.remove(name), false);
+        switch (random.nextInt(3)) {
+            case 0 -> setPassword(name);
+            case 1 -> center.users.delete(ADMIN, new UserName(name));
+            default -> {
+                var _ = center.users.put(ADMIN, new UserName(name), Role.NONE, null);
+                center.blocks.block(ADMIN, name, null);
+            }
+        }
+    }
+
+    private void setPassword(String guest) {
+        String password = "a long password " + random.nextLong();
+        var _ = center.users.put(ADMIN, new UserName(guest), Role.ADMIN, password);
+        guests.put(guest, new Credentials.Password(guest, password));
+        decisions.admits(guests.get(guest), true);
+    }
+
+    void finish() {
+        decisions.checkAccessAndHistory();
     }
 
     private void draft(Caller user, ItemKey item) {
@@ -241,14 +343,21 @@ final class RandomChanges {
         int choice = random.nextInt(10);
         if (choice == 0 || pending(item).size() > 4) {
             var _ = center.reviews.abandon(user, key, set.number());
+            decisions.decided(key, Kind.ABANDONED, user);
+        } else if (choice == 1) {
+            var _ = center.reviews.comment(user, key, "Why?");
+            decisions.decided(key, Kind.COMMENTED, user);
         } else if (set.status() == Status.OPEN && choice < 8 && item.namespace().equals(PROD)) {
             var _ = center.reviews.request(user, key, set.number());
         } else if (set.status() == Status.IN_REVIEW && choice < 9) {
             var _ = center.reviews.approve(user, key, set.number(), null);
             model.approved(key, user);
+            decisions.decided(key, Kind.APPROVED, user);
         } else if (choice < 4) {
             var _ = center.publisher.schedule(user, key, set.number(), center.local.clock.instant().plusSeconds(300));
+            decisions.decided(key, Kind.SCHEDULED, user);
         } else {
+            mayEnable = true;
             var _ = center.publisher.publish(user, key, set.number(), Set.of(), reason(user));
         }
     }
@@ -266,9 +375,10 @@ final class RandomChanges {
 
     private void endGray(Caller user, ItemKey item) {
         GrayRelease gray = pick(center.grays.active(ADMIN, item.namespace()));
-        var _ = random.nextBoolean()
+        mayEnable = random.nextBoolean();
+        decisions.ended(mayEnable
                 ? center.grays.promote(user, gray.item(), gray.version(), gray.number(), null)
-                : center.grays.abort(user, gray.item(), gray.version(), gray.number(), reason(user));
+                : center.grays.abort(user, gray.item(), gray.version(), gray.number(), reason(user)));
     }
 
     private void promote(Caller user, ItemKey item) {
@@ -368,6 +478,10 @@ final class RandomChanges {
                     false);
         }
         reject(outcome instanceof Rejected, outcome);
+        mayEnable = enabled;
+        if (!enabled && KilledFlags.of(DecisionModel.FLAGS).states(flagText(item.namespace())).containsKey("a")) {
+            decisions.killed(item.namespace());
+        }
     }
 
     private void apollo(Caller user, ItemKey item) {
@@ -382,6 +496,9 @@ final class RandomChanges {
     }
 
     private void commit() {
+        // A commit asks for it only by changing the flag.
+        mayEnable = !backups.isEmpty() && !KilledFlags.of(DecisionModel.FLAGS)
+                .states(center.host.read(DecisionModel.FLAGS + ".json")).get("a");
         var _ = center.host
                 .commit(Map.of("orders.yml", texts.fresh("orders", random.nextBoolean()), "roster.flags.orders.json",
                         texts.fresh("roster.flags.orders", false)));
@@ -398,12 +515,15 @@ final class RandomChanges {
     }
 
     private void restoreBackup() {
-        keepingFlagsOff(true, STAGE, () -> keepingFlagsOff(true, PROD,
-                () -> keepingFlagsOff(true, REPO, () -> center.restore(backup))));
-        model.restore(saved);
+        Saved saved = pick(backups.subList(Math.max(0, backups.size() - 4), backups.size()));
+        center.restore(saved.backup);
+        model.restore(saved.model);
+        decisions.check(false);
+        decisions.checkAccessAndHistory();
         List<Object> restored = published();
+        center.local.clock.advance(Duration.ofMinutes(10));
         center.schedule.round();
-        assertThat(published()).as("what the schedules of a backup publish at once").isEqualTo(restored);
+        assertThat(published()).as("what the schedules of a backup publish").isEqualTo(restored);
     }
 
     private List<Object> published() {

@@ -13,26 +13,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Random sequences of every way to change configuration keep the invariants of {@link ChangeModel}. {@code -Droster.changes.steps}
+ * Random sequences of every way to change configuration keep the invariants of {@link ChangeModel} and {@link DecisionModel}.
+ * {@code -Droster.changes.steps}
  * says how many steps, and {@code -Droster.changes.seed} repeats a run.
  */
 class RandomChangesTest {
 
     private static final int STEPS = Integer.getInteger("roster.changes.steps", 2_000);
-    private static final long SEED = Long.getLong("roster.changes.seed", 1);
+    private static final long SEED = Long.getLong("roster.changes.seed", new Random().nextInt(1_000_000_000));
     private static final int STEPS_OF_A_SEED = 1_000;
 
     @Test
     void keepsTheInvariants(@TempDir Path directory) throws IOException {
         System.out.println("roster.changes.seed=" + SEED + ", " + STEPS + " steps");
         Map<String, Integer> accepted = new TreeMap<>();
-        for (long seed = SEED; seed < SEED + Math.ceilDiv(STEPS, STEPS_OF_A_SEED); seed++) {
+        long end = SEED + Math.ceilDiv(STEPS, STEPS_OF_A_SEED);
+        // A rare step may need some more seeds until it is accepted once.
+        for (long seed = SEED; seed < end || (seed < end + 30 && accepted.containsValue(0)); seed++) {
             try (ConfigCenter center = new ConfigCenter(Files.createDirectory(directory.resolve("seed-" + seed)),
                     seed % 2 == 0 ? Edits.COMMIT : Edits.REFUSE)) {
                 RandomChanges changes = new RandomChanges(new Random(seed), center, accepted);
                 for (int step = 0; step < STEPS_OF_A_SEED; step++) {
                     changes.step();
                 }
+                changes.finish();
             } catch (AssertionError e) {
                 throw new AssertionError("roster.changes.seed=" + seed + ": " + e.getMessage(), e);
             }

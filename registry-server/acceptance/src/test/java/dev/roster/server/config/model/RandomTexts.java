@@ -52,7 +52,7 @@ final class RandomTexts {
                 "limit " + n + "\n" + (withSecret ? "password {secret}" + password() + "{/secret}\n" : "");
             case "roster.flags.orders" ->
                 "{\"flags\": {\"a\": " + flag(n) + ", \"b\": " + flag(random.nextInt(4)) + "}}";
-            default -> "rules: []\n# " + n + "\n";
+            default -> n == 0 ? "rules: []\n" : "canary: {version: '" + n + "', steps: [5, 50], interval: 1h}\n";
         };
     }
 

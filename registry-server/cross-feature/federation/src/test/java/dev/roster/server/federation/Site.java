@@ -7,9 +7,7 @@ import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;
 import dev.roster.api.federation.FollowedDataCenter;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.Backups;
-import dev.roster.server.backup.Restoration;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.FakePeers;
 import dev.roster.server.config.ConfigReleases;
@@ -26,6 +24,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.fixture.Restores;
 import dev.roster.server.fixture.Vaults;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
@@ -283,10 +282,8 @@ final class Site implements AutoCloseable {
     }
 
     void restore(Path file) throws IOException {
-        new Restoration(store, Objects.requireNonNull(file.getParent()), () -> Long.MAX_VALUE, InstantSource.system())
-                .restore(
-                        BackupFile.check(file),
-                        false);
+        new Restores(store, InstantSource.system(), Objects.requireNonNull(file.getParent()), _ -> {})
+                .restore(Files.readAllBytes(file));
     }
 
     @Override

@@ -141,7 +141,8 @@ public final class Manifests {
         target.values().removeIf(String::isEmpty);
         AuditContext.during(
                 new AuditContext.Act(caller, deletes ? id.section().deleteAction : id.section().putAction, target,
-                        AuditContext.current().map(AuditContext.Act::requestId).orElse(null)),
+                        AuditContext.current().map(AuditContext.Act::requestId).orElse(null))
+                        .prioritize(id.section().priority()),
                 returning(step.write()));
         AuditContext.note(id.toString(), "", step.action().name().toLowerCase(Locale.ROOT));
         if (deletes) {

@@ -1,5 +1,6 @@
 package dev.roster.server.manifest;
 
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
@@ -48,6 +49,14 @@ enum Section {
         this.putAction = putAction;
         this.deleteAction = deleteAction;
         pattern = Pattern.compile(template.replaceAll("\\{(\\w+)}", "(?<$1>[^/!]+)"));
+    }
+
+    WritePriority priority() {
+        return switch (this) {
+            case USERS, GRANTS -> WritePriority.ACCESS;
+            case QUOTA, HISTORY_POLICY -> WritePriority.MAKING_ROOM;
+            default -> WritePriority.ORDINARY;
+        };
     }
 
     boolean hasNamespace() {

@@ -2,7 +2,10 @@ package dev.roster.server.notification;
 
 import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.Emergency;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.NewVersion;
+import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.changeset.ReviewRequests;
@@ -12,10 +15,13 @@ import dev.roster.server.config.gray.GrayRelease.GrayEvent;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Derives gray release rollbacks, review requests and emergencies from store changes. */
+/** Derives publications, gray release rollbacks, review requests and emergencies from store changes. */
 final class ConfigEvents {
     /** Maximum number of items of a change set that are named. */
     private static final int MAX_ITEMS = 20;
@@ -23,7 +29,7 @@ final class ConfigEvents {
     private ConfigEvents() {}
 
     static List<KeyRange> ranges() {
-        return List.of(ReviewRequests.range(), GrayChanges.ended(), Emergencies.range());
+        return List.of(ReviewRequests.range(), GrayChanges.ended(), Emergencies.range(), NewVersion.range());
     }
 
     static Optional<Event> decode(long revision, KeyEvent event) {
@@ -31,6 +37,28 @@ final class ConfigEvents {
                 .filter(release -> release.status() != GrayRelease.Status.PROMOTED && !endsWithAnother(release))
                 .map(release -> rollback(revision, release)))
                 .or(() -> Emergencies.decode(event).map(one -> emergency(revision, one)));
+    }
+
+    /** Returns one event for the versions that a revision has put into effect in a namespace. */
+    static Stream<Event> publications(long revision, List<KeyEvent> events) {
+        return events.stream().flatMap(event -> NewVersion.decode(event).stream())
+                .filter(one -> one.entry().action() != ReleaseEntry.Action.STAGED)
+                .collect(Collectors.groupingBy(one -> one.item().namespace())).values().stream().map(versions -> {
+                    ItemKey item = versions.getFirst().item();
+                    ReleaseEntry first = versions.getFirst().entry();
+                    String action = first.action().name().toLowerCase(Locale.ROOT);
+                    return new Event(EventType.CONFIG_PUBLISHED, item.namespace(), item.name().value(), revision,
+                            first.publishedAt(),
+                            first.publishedBy() + " " + action.replace('_', ' ') + " " + item.name() + " (version "
+                                    + first.version() + ")"
+                                    + (versions.size() > 1 ? " and changed " + (versions.size() - 1) + " more" : "")
+                                    + " in " + item.namespace() + ".",
+                            "configs/" + item.name() + "/history",
+                            Map.of("item", item.name().value(), "version", first.version(), "action", action, "by",
+                                    first.publishedBy(), "itemCount",
+                                    versions.size(), "items",
+                                    versions.stream().limit(MAX_ITEMS).map(one -> one.item().name().value()).toList()));
+                });
     }
 
     /** One event for a change that fails is enough, however many items it has. */

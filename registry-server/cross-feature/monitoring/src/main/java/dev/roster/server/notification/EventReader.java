@@ -76,12 +76,13 @@ final class EventReader {
         try {
             follow(RANGES, configuration, view, (revision, events) -> {
                 configuration = revision;
-                events.forEach(change -> ConfigEvents.decode(revision.value(), change)
-                        .or(() -> CanaryEvents.decode(view, revision.value(), change))
-                        .or(() -> RolloutEvents.regression(revision.value(), change))
-                        .or(() -> RolloutEvents.progress(revision.value(), change))
-                        .or(() -> SecretEvents.decode(revision.value(), change))
-                        .filter(event -> !event.at().isBefore(started) && event.at().isAfter(stale)).ifPresent(sink));
+                Stream.concat(ConfigEvents.publications(revision.value(), events),
+                        events.stream().flatMap(change -> ConfigEvents.decode(revision.value(), change)
+                                .or(() -> CanaryEvents.decode(view, revision.value(), change))
+                                .or(() -> RolloutEvents.regression(revision.value(), change))
+                                .or(() -> RolloutEvents.progress(revision.value(), change))
+                                .or(() -> SecretEvents.decode(revision.value(), change)).stream()))
+                        .filter(event -> !event.at().isBefore(started) && event.at().isAfter(stale)).forEach(sink);
                 return true;
             });
             configuration = view.revision();

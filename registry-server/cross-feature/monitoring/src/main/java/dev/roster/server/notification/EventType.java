@@ -21,6 +21,9 @@ public enum EventType {
     ROLLOUT_PROGRESSED("rollout.progressed"),
     /** Requests began to fail after a publication. */
     CHANGE_REGRESSED("change.regressed"),
+    /** Items were published, rolled back or deleted. Sent only to receivers that name it. */
+    CONFIG_PUBLISHED("config.published"),
+
     /** A user requested the review of a change set. */
     REVIEW_REQUESTED("review.requested"),
 
@@ -52,7 +55,7 @@ public enum EventType {
 
     /** Returns the events of a receiver that names none: those that need attention. */
     public static Set<EventType> defaults() {
-        return EnumSet.complementOf(EnumSet.of(ROLLOUT_PROGRESSED, SECRET_ROTATED));
+        return EnumSet.complementOf(EnumSet.of(CONFIG_PUBLISHED, ROLLOUT_PROGRESSED, SECRET_ROTATED));
     }
 
     /** Returns the type of a {@link #label}. */

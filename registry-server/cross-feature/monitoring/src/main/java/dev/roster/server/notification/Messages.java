@@ -60,6 +60,7 @@ final class Messages {
             case ROLLOUT_PROGRESSED -> "steps of rollouts: ";
             case ROLLOUT_STALLED -> "stalled rollouts: ";
             case CHANGE_REGRESSED -> "changes after which requests failed: ";
+            case CONFIG_PUBLISHED -> "publications: ";
             case REVIEW_REQUESTED -> "requests for review: ";
             case EMERGENCY_PUBLISHED -> "changes without review: ";
             case STORE_FILLING, STORE_FULL -> "warnings about space: ";

@@ -6,15 +6,17 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.history.Decision;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.health.InstanceChange;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Something that has changed in a namespace. */
 public sealed interface Change {
 
-    /** Returns the time of the change, by the recording member's clock. */
+    /** Returns the time of the change. */
     Instant at();
 
     /** A version of an item was created. */
@@ -29,8 +31,15 @@ public sealed interface Change {
     /** A change set was published. */
     record OfChangeSet(Instant at, ChangeSet set) implements Change {}
 
-    /** A canary began a step, or ended. */
-    record OfCanary(Instant at, RolloutEvent canary) implements Change {}
+    /**
+     * Something was decided about a canary.
+     *
+     * @param decision null for what an earlier release has left, which is only the last state
+     */
+    record OfCanary(Instant at, RolloutEvent canary, @Nullable Decision decision) implements Change {}
+
+    /** Something was decided about a change set. */
+    record OfReview(Instant at, ChangeSet set, Decision decision) implements Change {}
 
     /** A temporary log level was set. */
     record OfLogLevel(Instant at, TemporaryLogLevel level) implements Change {}

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.history.Decision;
 import dev.roster.server.overview.ApplicationScope.Relation;
 import dev.roster.server.overview.TimelineEntry.Topic;
 import dev.roster.server.registry.health.InstanceChange;
@@ -125,11 +126,15 @@ public final class LastChanges {
                 : reached.stream().filter(one -> isUntried(one, onset) || !wasCompleteBefore(one, healthy)).toList();
     }
 
-    /** Pausing and resuming a gray release change nothing for clients. */
+    /** Pausing and resuming a rollout change nothing for clients. */
     private static boolean isPause(TimelineEntry entry) {
-        return entry.change() instanceof Change.OfGrayRelease(var _, var _, var event)
-                && (event.kind() == GrayRelease.GrayEvent.Kind.PAUSED
-                        || event.kind() == GrayRelease.GrayEvent.Kind.RESUMED);
+        return switch (entry.change()) {
+            case Change.OfGrayRelease(var _, var _, var event) ->
+                event.kind() == GrayRelease.GrayEvent.Kind.PAUSED || event.kind() == GrayRelease.GrayEvent.Kind.RESUMED;
+            case Change.OfCanary(var _, var _, var decision) -> decision != null
+                    && (decision.kind() == Decision.Kind.PAUSED || decision.kind() == Decision.Kind.RESUMED);
+            default -> false;
+        };
     }
 
     private boolean hasStartedAnInstance(ServiceKey service, Instant from, Instant to) {

@@ -1,17 +1,20 @@
 package dev.roster.server.overview;
 
+import dev.roster.api.overview.RolloutEvent;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ReleaseEntry;
-import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
 import dev.roster.server.config.changeset.ChangeSet;
+import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.reference.Rotation;
+import dev.roster.server.history.Decision;
+import dev.roster.server.history.DecisionHistory;
 import dev.roster.server.loglevel.LogLevelHistory;
 import dev.roster.server.overview.TimelineEntry.Topic;
 import dev.roster.server.registry.HostMaintenances;
@@ -22,10 +25,12 @@ import dev.roster.server.registry.health.InstanceHistory;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.rollout.analysis.RequestHistory;
+import dev.roster.server.rollout.canary.Canaries;
 import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
@@ -37,11 +42,13 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the recent changes of a namespace from the features' own data in the local replica. Unlike the audit log, it
@@ -91,7 +98,7 @@ public final class Timeline {
         Predicate<ItemKey> wanted = item -> page.wants(item) && caller.may(Role.READER, item.place());
         ConfigView config = new ConfigView(view);
         if (scope == null) {
-            // Members' clocks differ, so the order of revisions is only nearly that of times.
+            // Members' clocks differ slightly, so the order of revisions is only nearly that of times.
             config.lastChanged(namespace).filter(wanted)
                     .takeWhile(item -> page.reaches(config.findLast(item).orElseThrow().publishedAt().plus(CLOCK_SKEW)))
                     .forEach(item -> addVersions(config, item, page));
@@ -109,13 +116,12 @@ public final class Timeline {
         }
         (scope == null ? Stream.of(namespace) : scope.items().keySet().stream().map(ItemKey::namespace).distinct())
                 .forEach(where -> addGrayReleases(caller, where, wanted, page));
-        (scope == null
-                ? CanaryState.of(view, namespace).stream().map(CanaryState::service)
-                : scope.services().keySet().stream())
+        (scope == null ? Canaries.services(view, namespace) : scope.services().keySet().stream())
                 .filter(service -> caller.may(Role.READER, service.place()))
-                .flatMap(service -> CanaryState.history(view, service))
-                .forEach(one -> page.add(Topic.DEPLOYMENTS, one.service(), "canary",
-                        new Change.OfCanary(one.since(), one.describe(view))));
+                .forEach(service -> addCanaries(view, service, page));
+        if (query.topics().contains(Topic.REVIEWS)) {
+            addReviews(caller, view, namespace, scope, page);
+        }
         (scope == null
                 ? Rotation.in(view, namespace)
                 : scope.items().keySet().stream().flatMap(item -> Rotation.of(view, item)))
@@ -150,6 +156,52 @@ public final class Timeline {
         ConfigView config = new ConfigView(store.view());
         return !versions.isEmpty() && versions.entrySet().stream()
                 .allMatch(one -> one.getValue() == 0 || config.findVersion(one.getKey(), one.getValue()).isPresent());
+    }
+
+    private static void addCanaries(ReadView view, ServiceKey service, TimelinePage page) {
+        List<Decision> decisions = Canaries.decisions(service).read(view);
+        for (Decision one : decisions) {
+            String by = one.by().equals(Decision.AUTOMATIC) ? null : one.by();
+            String status = switch (one.kind()) {
+                case PROMOTED -> "promoted";
+                case ROLLED_BACK -> by == null ? "rolled_back" : "aborted";
+                default -> "running";
+            };
+            page.add(Topic.DEPLOYMENTS, service, "canary-%03d".formatted(decisions.indexOf(one)),
+                    new Change.OfCanary(one.at(), new RolloutEvent("canary",
+                            service.name().value(), Objects.requireNonNull(one.step()).version(), status, one.at(), by,
+                            one.comment()), one));
+        }
+        CanaryState.history(view, service)
+                .filter(one -> decisions.isEmpty() || one.since().isBefore(decisions.getFirst().at().minus(CLOCK_SKEW)))
+                .forEach(one -> page.add(Topic.DEPLOYMENTS, service, "canary",
+                        new Change.OfCanary(one.since(), one.describe(view), null)));
+    }
+
+    /** A publication appears as its versions. */
+    private void addReviews(Caller caller, ReadView view, NamespaceName namespace, @Nullable ApplicationScope scope,
+            TimelinePage page) {
+        for (KeyValue stored : view
+                .read(DecisionHistory.all(namespace, DecisionHistory.Type.CHANGE_SET), Integer.MAX_VALUE).keys()
+                .stream()
+                .sorted(Comparator.comparingLong(one -> -one.modified().value())).toList()) {
+            Decision decision = Decision.read(stored);
+            if (!page.reaches(decision.at().plus(CLOCK_SKEW))) {
+                return;
+            }
+            changeSets.find(caller, namespace, stored.key()).filter(_ -> decision.kind() != Decision.Kind.PUBLISHED)
+                    .ifPresent(set -> {
+                        // An abandoned change set no longer names its items.
+                        ApplicationScope.Relation relation = scope == null
+                                ? null
+                                : set.items().stream()
+                                        .map(item -> scope.items().get(new ItemKey(namespace, item)))
+                                        .filter(Objects::nonNull).findFirst().orElse(null);
+                        page.add(Topic.REVIEWS, namespace, set.about().title(), relation,
+                                HexFormat.of().toHexDigits(stored.modified().value()) + "-" + set.key().id(),
+                                new Change.OfReview(decision.at(), set, decision));
+                    });
+        }
     }
 
     /** A staged version appears as the start of its gray release. */

@@ -24,7 +24,7 @@ public record TimelineEntry(Position position, Topic topic, NamespaceName namesp
 
     /** What a timeline can be filtered by. */
     public enum Topic {
-        CONFIGURATION, FLAGS, ROUTING, DEPLOYMENTS, INSTANCES, LOG_LEVELS;
+        CONFIGURATION, FLAGS, ROUTING, DEPLOYMENTS, INSTANCES, LOG_LEVELS, REVIEWS;
 
         static Topic of(ItemKey item) {
             String name = item.name().value();

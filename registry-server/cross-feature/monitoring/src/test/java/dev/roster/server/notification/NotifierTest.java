@@ -219,6 +219,23 @@ class NotifierTest {
     }
 
     @Test
+    void tellsOfEveryPublicationIfAsked() {
+        inbox.subscribe(EventType.CONFIG_PUBLISHED);
+        members.remove("a").close();
+        start("a");
+        pass(1);
+        startGrayRelease();
+        releases.publish(ADMIN, new ItemKey(NamespaceName.DEFAULT, new ItemName("billing")), document("x"),
+                new Expectation.Absent());
+        pass(3);
+
+        assertThat(types()).as("a staged version is not in effect").containsExactly("config.published",
+                "config.published");
+        assertThat(inbox.of("json").getFirst().toString())
+                .contains("the-admin published orders (version 1) in default.");
+    }
+
+    @Test
     void tellsOfAChangeWithoutReview() {
         new NamespaceRules(local.store).set(ADMIN, NamespaceName.DEFAULT, 0,
                 new NamespaceRules.ReviewRules(true, 1, false, 0));

@@ -1,5 +1,6 @@
 package dev.roster.server.web;
 
+import dev.roster.server.security.WritePriority;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -17,4 +18,6 @@ public @interface Audited {
 
     /** The action: object and verb, such as {@code config.publish}. */
     String value();
+
+    WritePriority priority() default WritePriority.ORDINARY;
 }

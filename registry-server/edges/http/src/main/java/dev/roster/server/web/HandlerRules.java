@@ -5,6 +5,7 @@ import dev.roster.server.admission.Call.Policy;
 import dev.roster.server.admission.Call.Quota;
 import dev.roster.server.admission.Call.RoleCheck;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -51,15 +52,16 @@ final class HandlerRules implements SmartInitializingSingleton {
         }
         Audited audited = method.getMethodAnnotation(Audited.class);
         String action = audited != null ? audited.value() : method.hasMethodAnnotation(NotAudited.class) ? "" : null;
+        WritePriority priority = audited == null ? WritePriority.ORDINARY : audited.priority();
         RequiresRole rule = method.getMethodAnnotation(RequiresRole.class);
         if (rule != null) {
             return new Policy(kind, Quota.REQUEST, rule.value(),
-                    rule.anywhere() ? RoleCheck.ANYWHERE : RoleCheck.REQUIRED, action);
+                    rule.anywhere() ? RoleCheck.ANYWHERE : RoleCheck.REQUIRED, action, priority);
         }
         if (!method.hasMethodAnnotation(OpenToAll.class)) {
             throw new IllegalStateException(method + " serves the API without @RequiresRole");
         }
-        return new Policy(kind, Quota.REQUEST, Role.NONE, RoleCheck.NONE, action);
+        return new Policy(kind, Quota.REQUEST, Role.NONE, RoleCheck.NONE, action, priority);
     }
 
     static void check(Map<RequestMappingInfo, HandlerMethod> handlers) {

@@ -3,6 +3,7 @@ package dev.roster.server.protocol;
 import dev.roster.server.admission.AdmissionPipeline.Admission;
 import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.delivery.Adoption.Client;
 import dev.roster.server.inventory.ProtocolClients;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
@@ -165,7 +166,8 @@ final class CallContext<T> {
         }
         AuditContext.Act entry = null;
         if (parts.audit().hasOwnEntry(caller, operation)) {
-            entry = new AuditContext.Act(caller, operation.action(), gate.target(target.get()), null);
+            entry = new AuditContext.Act(caller, operation.action(), gate.target(target.get()), null)
+                    .prioritize(operation.priority());
         } else if (!operation.action().isEmpty()) {
             summarized = caller;
         }

@@ -2,10 +2,14 @@ package dev.roster.server.config;
 
 import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
+import dev.roster.server.config.ConfigException.UndoConflictException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
 import dev.roster.server.config.ConfigException.VersionRequiredException;
 import dev.roster.server.config.ItemChange.Expectation;
+import dev.roster.server.config.ItemUndo.Note;
+import dev.roster.server.config.ItemUndo.Reason;
+import dev.roster.server.config.ItemUndo.Text;
 import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.ReferenceRules;
@@ -15,12 +19,13 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Compare;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.RestoreMark;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +38,11 @@ import org.jspecify.annotations.Nullable;
  * @param compares preconditions in addition to the item being unchanged
  * @param forgotten operations that delete versions beyond the retention policy
  * @param values those of the item's references, null if they stay as they are
+ * @param stops those of a flag set, null if they stay as they are
+ * @param kept the flags and secrets that differ from the requested text
  */
 record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, String content, List<Compare> compares,
-        List<Operation> forgotten, @Nullable ReferenceValues values) {
+        List<Operation> forgotten, @Nullable ReferenceValues values, @Nullable FlagStops stops, List<Note> kept) {
 
     /**
      * Decides a change.
@@ -53,8 +60,8 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
             throw new GrayReleaseRunningException(change.item());
         }
         Next requested = switch (change) {
-            case ItemChange.Publish(var _, var document, var expected) -> publish(state, document, expected);
-            case ItemChange.Repair(var _, var document, var expected) -> publish(state, document, expected);
+            case ItemChange.Publish(var _, var document, var expected) -> publish(view, state, document, expected);
+            case ItemChange.Repair(var _, var document, var expected) -> publish(view, state, document, expected);
             case ItemChange.RollBack rollBack -> rollBack(view, state, rollBack);
             case ItemChange.Delete delete -> delete(state, delete);
             case ItemChange.Undelete undelete -> undelete(view, state, undelete);
@@ -67,20 +74,24 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
         SecretVault.Sealed sealed = written
                 ? vault.seal(view, place, next.format, next.content)
                 : vault.reseal(view, place, next.format, next.content);
-        RestoreMark restore = RestoreMark.read(view);
+
         ReleaseEntry entry = new ReleaseEntry(
-                Math.max(state.lastVersion(), restore.versionFloor()) + (state.needsBase(next.action) ? 2 : 1),
+                Numbers.after(view, state.lastVersion()) + (state.needsBase(next.action) ? 1 : 0),
                 next.action,
                 next.format,
                 Sha256.hex(sealed.content()),
                 next.restored, next.comment, now, author, ReleaseEntry.NOT_YET);
         List<Compare> compares = new ArrayList<>(sealed.compares());
-        compares.add(restore.unchanged());
+        compares.add(Numbers.unchanged(view));
         ReferenceRules.Decision referenced = references.decide(place, next.format, next.content,
                 next.action == Action.STAGED ? ReferenceValues.Use.STAGED : ReferenceValues.Use.CURRENT, now);
         compares.addAll(referenced.compares());
+        FlagStops stops = next.action == Action.STAGED || !FlagStops.isSet(state.item())
+                ? null
+                : FlagStops.of(view, state.item()).after(entry, next.content);
         return new ChangeDecision(state, entry, requested.action, sealed.content(), compares,
-                Pruning.operations(view, state, entry, restore), referenced.values());
+                Pruning.operations(view, state, entry),
+                referenced.values(), stops, requested.kept);
     }
 
     /** Notes the change in the audit log. */
@@ -109,7 +120,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
         return new ChangeDecision(state,
                 new ReleaseEntry(entry.version(), entry.action(), entry.format(), entry.contentHash(),
                         entry.restoredVersion(), comment, entry.publishedAt(), entry.publishedBy(), entry.revision()),
-                requested, content, compares, forgotten, values);
+                requested, content, compares, forgotten, values, stops, kept);
     }
 
     /** Returns the version as all clients get it in the end, for a preview and for Git. */
@@ -122,16 +133,27 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
     }
 
     private record Next(Action action, DocumentFormat format, String content, @Nullable Long restored,
-            @Nullable String comment) {}
+            @Nullable String comment, List<Note> kept) {
+        Next(Action action, DocumentFormat format, String content, @Nullable Long restored, @Nullable String comment) {
+            this(action, format, content, restored, comment, List.of());
+        }
+    }
 
-    private static Next publish(ItemState state, Publication publication, Expectation expected) {
+    private static Next publish(ReadView view, ItemState state, Publication publication, Expectation expected) {
         check(expected, state.item(), state.current());
-        return new Next(Action.PUBLISHED, publication.format(), publication.content(), null, publication.comment());
+        if (!(expected instanceof Expectation.Unread)) {
+            return new Next(Action.PUBLISHED, publication.format(), publication.content(), null, publication.comment());
+        }
+        FlagStops stops = FlagStops.of(view, state.item());
+        List<String> killed = stops.enabledBy(publication.content());
+        return new Next(Action.PUBLISHED, publication.format(), stops.keepDisabled(publication.content(), killed), null,
+                publication.comment(),
+                killed.stream().map(flag -> new Note(state.item().name(), flag, Reason.DISABLED_FLAG)).toList());
     }
 
     private static Next rollBack(ReadView view, ItemState state, ItemChange.RollBack change) {
         checkExisting(change.expectedVersion(), state);
-        return restored(view, state.item(), change.toVersion(), Action.ROLLED_BACK, change.comment());
+        return rolledBack(view, state.item(), change.toVersion(), change.options(), change.comment());
     }
 
     private static Next delete(ItemState state, ItemChange.Delete change) {
@@ -157,7 +179,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
         }
         ReleaseEntry last = new ItemHistory(new ConfigView(view), state.item()).lastCurrent()
                 .orElseThrow(() -> new VersionNotFoundException(state.item(), deletion));
-        return restored(view, state.item(), last.version(), Action.ROLLED_BACK, change.comment());
+        return rolledBack(view, state.item(), last.version(), ItemUndo.Options.NONE, change.comment());
     }
 
     private static Next stage(ItemState state, ItemChange.Stage change) {
@@ -177,19 +199,37 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
 
     private static Next promote(ReadView view, ItemState state, ItemChange.Promote change) {
         ReleaseEntry current = checkExisting(change.expectedVersion(), state);
-        return PendingChange.find(view, state.item()).filter(PendingChange::deletes).isPresent()
-                ? new Next(Action.DELETED, current.format(), "", change.staged(), change.comment())
-                : restored(view, state.item(), change.staged(), Action.PROMOTED, change.comment());
+        if (PendingChange.find(view, state.item()).filter(PendingChange::deletes).isPresent()) {
+            return new Next(Action.DELETED, current.format(), "", change.staged(), change.comment());
+        }
+        Release staged = new ConfigView(view).getRelease(state.item(), change.staged());
+        return new Next(Action.PROMOTED, staged.entry().format(), staged.content(), change.staged(), change.comment());
     }
 
-    private static Next restored(ReadView view, ItemKey item, long version, Action action, @Nullable String comment) {
-        Release release = new ConfigView(view).findVersion(item, version)
-                .orElseThrow(() -> new VersionNotFoundException(item, version));
-        if (action == Action.ROLLED_BACK) {
-            // The version may predate the startup check.
-            Publication.requireStart(release.entry().format(), release.content());
+    private static Next rolledBack(ReadView view, ItemKey item, long version, ItemUndo.Options options,
+            @Nullable String comment) {
+        ConfigView items = new ConfigView(view);
+        Release current = items.findRelease(item).orElse(null);
+        ItemUndo undo = new ItemUndo(item, current, options,
+                text -> text.format().check(text.content(), false).isEmpty());
+        undo.restore(Text.of(items.getRelease(item, version)));
+        undo.finish(items);
+        Text text = undo.text();
+        List<Note> kept = Stream.concat(undo.kept().stream(), undo.conflicts().stream()).distinct().toList();
+        if (text == null || kept.stream().anyMatch(note -> note.name() == null)) {
+            throw new UndoConflictException("Version " + version + " of " + item
+                    + " has other secrets, and the current ones cannot be kept in it."
+                    + " To bring back its secrets too, set restoreSecrets");
         }
-        return new Next(action, release.entry().format(), release.content(), version, comment);
+        if (!kept.isEmpty() && text.equals(Text.of(current))) {
+            throw new UndoConflictException(
+                    "Version " + version + " of " + item + " differs only in secrets or disabled flags, such as "
+                            + kept.getFirst().name()
+                            + ", which a rollback keeps. To take them back, set restoreSecrets or enableFlags");
+        }
+        // The version may predate the startup check.
+        Publication.requireStart(text.format(), text.content());
+        return new Next(Action.ROLLED_BACK, text.format(), text.content(), version, comment, kept);
     }
 
     private static void check(Expectation expected, ItemKey item, @Nullable ReleaseEntry current) {
@@ -204,6 +244,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
                     throw new VersionMismatchException(item, current.version());
                 }
             }
+            case Expectation.Unread(long number) -> check(new Expectation.Version(number), item, current);
             case Expectation.Version(long number) -> {
                 if (current == null || current.version() != number) {
                     throw new VersionMismatchException(item, current == null ? null : current.version());

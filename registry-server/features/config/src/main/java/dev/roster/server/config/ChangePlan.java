@@ -1,6 +1,7 @@
 package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.security.Caller;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Operation;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The content of one transaction: item changes plus the planner's own compares and operations.
  *
  * @param author user name recorded as the author
+ * @param actor who makes the change; null for the server. Secrets are validated and compared only for one who may read them
  * @param changes at least one, each for a different item
  * @param compares preconditions in addition to the items being unchanged
  * @param further returns extra operations, given the new versions in the order of the changes
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param emergency why a required review is bypassed, null if none is
  * @param exemption why no review is needed, null if the namespace's rules decide
  */
-public record ChangePlan(String author, List<ItemChange> changes, List<Compare> compares,
+public record ChangePlan(String author, @Nullable Caller actor, List<ItemChange> changes, List<Compare> compares,
         Function<List<ReleaseEntry>, List<Operation>> further, Size size, @Nullable Emergency emergency,
         WriteRules.@Nullable Exemption exemption) {
 
@@ -66,31 +68,44 @@ public record ChangePlan(String author, List<ItemChange> changes, List<Compare> 
         }
     }
 
-    /** Creates a plan that fits one command. */
-    public ChangePlan(String author, List<ItemChange> changes, List<Compare> compares,
+    /** Creates a plan of a caller that fits one command. */
+    public ChangePlan(Caller actor, List<ItemChange> changes, List<Compare> compares,
             Function<List<ReleaseEntry>, List<Operation>> further) {
-        this(author, changes, compares, further, Size.COMMAND);
+        this(actor, changes, compares, further, Size.COMMAND);
     }
 
-    /** Creates a plan that bypasses no review. */
+    /** Creates a plan of a caller. */
+    public ChangePlan(Caller actor, List<ItemChange> changes, List<Compare> compares,
+            Function<List<ReleaseEntry>, List<Operation>> further, Size size) {
+        this(actor.name(), actor, changes, compares, further, size, null, null);
+    }
+
+    /** Creates a plan that the server makes in someone's name. */
     public ChangePlan(String author, List<ItemChange> changes, List<Compare> compares,
             Function<List<ReleaseEntry>, List<Operation>> further, Size size) {
-        this(author, changes, compares, further, size, null, null);
+        this(author, null, changes, compares, further, size, null, null);
     }
 
     /** Returns this plan as an emergency publication, or unchanged if the reason is null. */
     public ChangePlan reviewedAfterwards(@Nullable Emergency reason) {
-        return reason == null ? this : new ChangePlan(author, changes, compares, further, size, reason, exemption);
+        return reason == null
+                ? this
+                : new ChangePlan(author, actor, changes, compares, further, size, reason, exemption);
     }
 
     /** Returns this plan with an exemption, or without one if it is null. */
     public ChangePlan exempt(WriteRules.@Nullable Exemption why) {
-        return new ChangePlan(author, changes, compares, further, size, emergency, why);
+        return new ChangePlan(author, actor, changes, compares, further, size, emergency, why);
     }
 
     /** Returns a plan of nothing but these changes. */
+    public static ChangePlan of(Caller actor, List<ItemChange> changes) {
+        return new ChangePlan(actor, changes, List.of(), _ -> List.of());
+    }
+
+    /** Returns a plan of nothing but these changes, which the server makes. */
     public static ChangePlan of(String author, List<ItemChange> changes) {
-        return new ChangePlan(author, changes, List.of(), _ -> List.of());
+        return new ChangePlan(author, changes, List.of(), _ -> List.of(), Size.COMMAND);
     }
 
     /** Rejects no changes, too many, or duplicate items with {@link InvalidArgumentException}. */

@@ -3,6 +3,7 @@ package dev.roster.server.config;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.store.Lineage;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -210,6 +211,12 @@ public abstract sealed class ConfigException extends RuntimeException {
 
         HistoryPrunedException(ItemKey item, Instant time) {
             super("The history of " + item + " no longer reaches back to " + time);
+        }
+
+        HistoryPrunedException(Instant time, Lineage.Gap gap) {
+            super("What was in effect at " + time
+                    + " is not known: the restore of a backup has replaced the changes from " + gap.from()
+                    + " to " + gap.to());
         }
     }
 

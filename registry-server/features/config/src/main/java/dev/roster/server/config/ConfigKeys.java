@@ -34,6 +34,10 @@ final class ConfigKeys {
         return KeyRange.prefix(DELETED + namespace + '/' + prefix);
     }
 
+    static KeyRange deletions() {
+        return KeyRange.prefix(DELETED);
+    }
+
     static Key staged(ItemKey item) {
         return Key.of(STAGED + item);
     }

@@ -18,7 +18,6 @@ import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AccessScope.Kind;
-import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.security.Role;
@@ -224,21 +223,31 @@ public final class ConfigReleases {
 
     /** Returns what {@link #apply} would publish, and rejects what it would reject. Changes nothing. */
     public List<Release> preview(Caller caller, List<ItemChange> changes, @Nullable Emergency emergency) {
-        return preview(caller, Outcome.await(store.linearizableView()), planner(caller, changes, emergency));
+        return preview(Outcome.await(store.linearizableView()), planner(caller, changes, emergency));
     }
 
     /** Returns what {@link #commit} would publish, and rejects what it would reject. Changes nothing. */
-    public List<Release> preview(Caller caller, ReadView view, Function<ReadView, ChangePlan> planner) {
-        return preview(caller, view, planner.apply(view), true);
+    public List<Release> preview(ReadView view, Function<ReadView, ChangePlan> planner) {
+        return preview(view, planner.apply(view), true);
     }
 
     /** Returns what changes would publish once they are approved. Git need not be reachable to ask for a review. */
     public List<Release> previewApproved(Caller caller, ReadView view, List<ItemChange> changes) {
-        return preview(caller, view, ChangePlan.of(caller.name(), changes).exempt(Exemption.APPROVED), false);
+        return preview(view, ChangePlan.of(caller, changes).exempt(Exemption.APPROVED), false);
     }
 
-    private List<Release> preview(Caller caller, ReadView view, ChangePlan plan, boolean now) {
-        Proposal proposal = rules.previewing().decide(view, plan, caller);
+    /** Returns what one change would publish once it is approved, with what it would keep. */
+    public Published previewApproved(Caller caller, ItemChange change) {
+        caller.require(Role.READER, change.item().place());
+        ReadView view = Outcome.await(store.linearizableView());
+        return published(
+                rules.previewing().decide(view, ChangePlan.of(caller, List.of(change)).exempt(Exemption.APPROVED))
+                        .decisions().getFirst(),
+                view.revision());
+    }
+
+    private List<Release> preview(ReadView view, ChangePlan plan, boolean now) {
+        Proposal proposal = rules.previewing().decide(view, plan);
         if (pushesToGit(view, proposal)) {
             upstream.check(view, proposal.versions(), now);
         }
@@ -248,7 +257,7 @@ public final class ConfigReleases {
     /** Returns whether the store has room for a plan now. */
     public boolean hasRoom(ReadView view, ChangePlan plan) {
         try {
-            store.previewRoom(rules.previewing().decide(view, plan, null).operations());
+            store.previewRoom(rules.previewing().decide(view, plan).operations());
             return true;
         } catch (StateFullException | StoreFullException e) {
             return false;
@@ -265,7 +274,7 @@ public final class ConfigReleases {
         if (emergency == null || !emergency.onCall()) {
             changes.forEach(change -> caller.require(Role.EDITOR, change.item().place()));
         }
-        return _ -> ChangePlan.of(caller.name(), changes).reviewedAfterwards(emergency);
+        return _ -> ChangePlan.of(caller, changes).reviewedAfterwards(emergency);
     }
 
     /**
@@ -285,7 +294,7 @@ public final class ConfigReleases {
         }
         Proposal proposal;
         try {
-            proposal = decide(view, planner.apply(view));
+            proposal = rules.decide(view, planner.apply(view));
         } catch (RuntimeException _) {
             // The replica may be stale. If the rejection holds, the second attempt reports it.
             return Optional.empty();
@@ -321,7 +330,7 @@ public final class ConfigReleases {
         AtomicReference<ChangePlan> last = new AtomicReference<>();
         return OptimisticChange.byThePresent(store, view -> {
             last.set(planner.apply(view));
-            Proposal proposal = decide(view, last.get());
+            Proposal proposal = rules.decide(view, last.get());
             Supplier<TxnResult> propose = () -> {
                 proposal.note();
                 return proposer.apply(proposal.compares(), proposal.operations());
@@ -338,14 +347,10 @@ public final class ConfigReleases {
         }).orElseThrow(() -> new ItemContendedException(last.get().changes().getFirst().item()));
     }
 
-    private Proposal decide(ReadView view, ChangePlan plan) {
-        return rules.decide(view, plan, AuditContext.current().map(AuditContext.Act::caller).orElse(null));
-    }
-
     /** If there is no repository, the proposal is made to depend on that. */
     private static boolean pushesToGit(ReadView view, Proposal proposal) {
         Exemption exemption = proposal.plan().exemption();
-        if (exemption == Exemption.GIT_COMMIT || exemption == Exemption.GIT_OVERRIDE
+        if (exemption == Exemption.GIT_COMMIT || exemption == Exemption.STOP
                 || exemption == Exemption.GRAY_PROMOTION) {
             return false;
         }
@@ -387,7 +392,7 @@ public final class ConfigReleases {
         ItemState before = decision.state();
         return new Published(
                 new Release(before.item(), decision.entry().at(revision.value()), decision.content()),
-                before.current() == null);
+                before.current() == null, decision.kept());
     }
 
     /** Returns the current version of an item, if the item exists. */
@@ -489,6 +494,7 @@ public final class ConfigReleases {
      *
      * @param release the version that is now current, or that the default plan has staged
      * @param first whether the item was created, for the first time or after a deletion
+     * @param kept the stopped flags and current secrets in which it differs from the requested text
      */
-    public record Published(Release release, boolean first) {}
+    public record Published(Release release, boolean first, List<ItemUndo.Note> kept) {}
 }

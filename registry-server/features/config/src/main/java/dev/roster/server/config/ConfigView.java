@@ -2,6 +2,7 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.HistoryPrunedException;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
 import dev.roster.server.config.ReleaseEntry.Action;
@@ -12,8 +13,10 @@ import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Lineage;
 import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.ReadView;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -288,6 +291,27 @@ public final class ConfigView {
     public List<Compare> deliveryUnchanged(ItemKey item) {
         return Stream.of(ConfigKeys.head(item), ConfigKeys.staged(item), ReferenceValues.key(item.secretPlace()))
                 .map(key -> Compare.unchanged(view, key)).toList();
+    }
+
+    public FlagStops flagStops(ItemKey item) {
+        return FlagStops.of(view, item);
+    }
+
+    /** Throws {@link HistoryPrunedException} for a time whose changes a restore has replaced. */
+    public void requireKnown(Instant time) {
+        Lineage.gapAt(view, time).ifPresent(gap -> {
+            throw new HistoryPrunedException(time, gap);
+        });
+    }
+
+    /** Returns the keys of all current versions and of all deletions. */
+    public static List<KeyRange> itemRanges() {
+        return List.of(ConfigKeys.heads(), ConfigKeys.deletions());
+    }
+
+    /** Returns the item of a key in {@link #itemRanges}. */
+    public static ItemKey itemOf(Key key) {
+        return ConfigKeys.readHead(key);
     }
 
     /** Returns how many items a namespace has. */

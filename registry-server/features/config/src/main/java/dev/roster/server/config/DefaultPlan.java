@@ -133,7 +133,7 @@ final class DefaultPlan {
                 proposal.add(change.store());
                 proposal.add(releases.start(change, decision.entry(), current == null ? version - 1 : current.version(),
                         steps(item)));
-            } else if (decision.state().staged() != null && plan.exemption() != Exemption.GIT_OVERRIDE) {
+            } else if (decision.state().staged() != null && plan.exemption() != Exemption.STOP) {
                 PendingChange.find(view, item)
                         .ifPresent(_ -> proposal.add(new Operation.DeleteKeys(PendingChange.key(item))));
             }

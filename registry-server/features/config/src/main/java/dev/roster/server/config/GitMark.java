@@ -30,7 +30,7 @@ public final class GitMark {
     }
 
     /** Returns whether the applied commit comes from a backup, and no fetch since has found the branch in agreement with it. */
-    public static boolean isRestored(ReadView view, NamespaceName namespace) {
+    public static boolean isUnconfirmed(ReadView view, NamespaceName namespace) {
         return appliedAt(view, namespace).filter(revision -> revision < RestoreMark.read(view).revision()).isPresent();
     }
 

@@ -4,7 +4,6 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
-import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Value;
@@ -13,6 +12,8 @@ import dev.roster.server.store.ValueWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public record GitOverrides(NamespaceName namespace, List<Disabled> flags) {
 
     private static final String PREFIX = "config/git/overrides/";
-    static final KeyRange ALL = KeyRange.prefix(PREFIX);
 
     /** Limit (Git): Flags of a namespace that are disabled against its repository. */
     private static final int MAX_FLAGS = 1000;
@@ -47,7 +47,7 @@ public record GitOverrides(NamespaceName namespace, List<Disabled> flags) {
                 .orElseGet(() -> new GitOverrides(namespace, List.of()));
     }
 
-    static GitOverrides read(NamespaceName namespace, Value value) {
+    private static GitOverrides read(NamespaceName namespace, Value value) {
         ValueReader in = new ValueReader(value, FORMAT);
         List<Disabled> flags = new ArrayList<>();
         for (int left = in.count("flags"); left > 0; left--) {
@@ -75,6 +75,26 @@ public record GitOverrides(NamespaceName namespace, List<Disabled> flags) {
                     "at most " + MAX_FLAGS + " overrides: disable those flags in the repository");
         }
         return new GitOverrides(namespace, Stream.concat(flags.stream(), Stream.of(flag)).toList());
+    }
+
+    /**
+     * Returns the overrides that a namespace needs when it begins to follow a commit that may not know its stops.
+     *
+     * @param wanted the stops of a flag set to consider
+     */
+    public static GitOverrides ofStops(ReadView view, NamespaceName namespace,
+            Function<ItemKey, Map<String, FlagStops.Stop>> wanted) {
+        return new GitOverrides(namespace, FlagStops.sets(view, namespace).stream().flatMap(set -> wanted.apply(set)
+                .entrySet().stream()
+                .map(stop -> new Disabled(set.name(), stop.getKey(), stop.getValue().by(), null, stop.getValue().at())))
+                .toList());
+    }
+
+    /** Returns these overrides with those of others that are about further flags. */
+    public GitOverrides and(GitOverrides others) {
+        return new GitOverrides(namespace,
+                Stream.concat(flags.stream(), others.flags.stream().filter(one -> !of(one.item).contains(one.flag)))
+                        .limit(MAX_FLAGS).toList());
     }
 
     /** Returns these overrides without some flags of an item. */

@@ -10,6 +10,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -51,9 +52,11 @@ public final class HistoryPolicies {
     public HistoryPolicy set(Caller caller, NamespaceName namespace, long expectedNumber, HistoryPolicy policy) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
         Key key = ConfigKeys.historyPolicy(namespace);
-        Optional<KeyValue> stored = Outcome.await(store.linearizableView()).find(key);
+        ReadView view = Outcome.await(store.linearizableView());
+        Optional<KeyValue> stored = view.find(key);
         long number = stored.map(HistoryPolicies::read).orElse(HistoryPolicy.DEFAULT).number();
-        HistoryPolicy next = new HistoryPolicy(policy.maxVersions(), policy.maxAge(), expectedNumber + 1);
+        HistoryPolicy next = new HistoryPolicy(policy.maxVersions(), policy.maxAge(),
+                Numbers.after(view, expectedNumber));
         Compare unchanged = Compare.unchanged(key, stored.orElse(null));
         PutKey put = new PutKey(key, new ValueWriter(VERSION).number(next.maxVersions())
                 .optionalDuration(next.maxAge()).number(next.number()).toValue());

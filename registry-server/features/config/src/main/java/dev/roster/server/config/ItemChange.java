@@ -26,15 +26,18 @@ public sealed interface ItemChange {
     record Repair(ItemKey item, Publication publication, Expectation expected) implements ItemChange {}
 
     /**
-     * Publishes the document of an earlier version again, as the next version.
+     * Publishes the document of an earlier version again, as the next version. Like an undo, it keeps stopped flags and current secrets.
      *
      * @param expectedVersion the expected current version, null if not given
      * @param toVersion the version whose document is wanted
      * @param comment optional, at most {@value Publication#MAX_COMMENT_CHARACTERS} characters
      */
-    record RollBack(ItemKey item, @Nullable Long expectedVersion, long toVersion, @Nullable String comment)
-            implements
-                ItemChange {
+    record RollBack(ItemKey item, @Nullable Long expectedVersion, long toVersion, @Nullable String comment,
+            ItemUndo.Options options) implements ItemChange {
+        public RollBack(ItemKey item, @Nullable Long expectedVersion, long toVersion, @Nullable String comment) {
+            this(item, expectedVersion, toVersion, comment, ItemUndo.Options.NONE);
+        }
+
         /** Rejects a comment that is too long. */
         public RollBack {
             Publication.checkComment(comment);
@@ -103,5 +106,8 @@ public sealed interface ItemChange {
          * @param number the version
          */
         record Version(long number) implements Expectation {}
+
+        /** Like {@link Version}, for an author who has not read that version. So the change lifts no stop. */
+        record Unread(long number) implements Expectation {}
     }
 }

@@ -37,8 +37,9 @@ public final class ItemHistory {
                 .filter(entry -> entry.action() != Action.STAGED).toList();
     }
 
-    /** Returns the state at a time, by the clocks of the members that took the requests. */
+    /** Returns the state at a time. */
     public Past at(Instant time) {
+        view.requireKnown(time);
         return newest(entry -> !entry.publishedAt().isAfter(time));
     }
 

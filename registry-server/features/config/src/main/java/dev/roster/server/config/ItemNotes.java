@@ -6,6 +6,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
@@ -62,7 +63,8 @@ public final class ItemNotes {
         ItemDetails before = read(view, item);
         SortedMap<String, String> labels = new TreeMap<>(before.lookupLabels().with(details).labels());
         details.lookupLabels().labels().keySet().forEach(key -> labels.remove(key, ""));
-        ItemDetails next = new ItemDetails(labels, details.owner(), details.description(), expectedNumber + 1);
+        ItemDetails next = new ItemDetails(labels, details.owner(), details.description(),
+                Numbers.after(view, expectedNumber));
         if (!next.lookupLabels().equals(before.lookupLabels()) && needsReview(view, item)) {
             if (emergency == null) {
                 throw new ConfigException.ReviewRequiredException(item.namespace());
@@ -111,7 +113,7 @@ public final class ItemNotes {
 
     /** Returns the operation that sets an item's details, for use in change plans. */
     public static Operation put(ReadView view, ItemKey item, ItemDetails details) {
-        ItemDetails next = numbered(details, read(view, item).number() + 1);
+        ItemDetails next = numbered(details, Numbers.after(view, read(view, item).number()));
         return new PutKey(ConfigKeys.details(item), write(next)).withoutPrevious();
     }
 

@@ -12,6 +12,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -59,7 +60,8 @@ public final class NamespaceRules {
         if (number != expectedNumber) {
             throw new RulesMismatchException(namespace, number);
         }
-        ReviewRules next = new ReviewRules(rules.reviewRequired(), rules.approvals(), rules.ownApproval(), number + 1);
+        ReviewRules next = new ReviewRules(rules.reviewRequired(), rules.approvals(), rules.ownApproval(),
+                Numbers.after(view, number));
         AuditContext.note("publish rules of " + namespace, describe(stored.map(NamespaceRules::read)
                 .orElse(ReviewRules.DEFAULT)), describe(next));
         boolean done = Outcome.await(store.commit(
@@ -88,7 +90,7 @@ public final class NamespaceRules {
         Key key = RolloutPolicy.key(namespace);
         ReadView view = Outcome.await(store.linearizableView());
         RolloutPolicy current = RolloutPolicy.of(view, namespace);
-        RolloutPolicy next = policy.numbered(expectedNumber + 1);
+        RolloutPolicy next = policy.numbered(Numbers.after(view, expectedNumber));
         AuditContext.note("rollout policy of " + namespace, current.describe(), next.describe());
         if (current.number() != expectedNumber || !Outcome
                 .await(store.commit(Txn.when(List.of(unchanged(key, view.find(key))), new PutKey(key, next.write()))))

@@ -2,10 +2,10 @@ package dev.roster.server.config;
 
 import dev.roster.server.config.HistoryPolicies.HistoryPolicy;
 import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.RestoreMark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,12 +21,12 @@ final class Pruning {
     private Pruning() {}
 
     /** Returns the operations that delete old versions, given the one that is being added. */
-    static List<Operation> operations(ReadView view, ItemState state, ReleaseEntry next, RestoreMark restore) {
+    static List<Operation> operations(ReadView view, ItemState state, ReleaseEntry next) {
+        long floor = Numbers.floor(view);
         HistoryPolicy policy = HistoryPolicies.read(view, state.item().namespace());
         boolean regular = policy.maxAge() == null && state.staged() == null && state.deleted() == null
                 && next.action() != Action.STAGED
-                && (restore.versionFloor() == 0
-                        || next.version() > restore.versionFloor() + 2 * HistoryPolicy.MAX_VERSIONS);
+                && (floor == 0 || next.version() > floor + 2 * HistoryPolicy.MAX_VERSIONS);
         return regular
                 ? upTo(view, state.item(), next.version() - policy.maxVersions())
                 : selected(view, state.item(), next, policy);

@@ -36,6 +36,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
     public static final int MAX_COMMENT_CHARACTERS = 500;
 
     private static final Pattern UNQUOTED_REFERENCE = Pattern.compile("[:-] +" + ReferenceMarker.PATTERN);
+    private static final Pattern DISABLED = Pattern.compile("state[\"']?\\s*:\\s*[\"']?DISABLED");
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /**
@@ -47,7 +48,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
     public Publication {
         checkComment(comment);
         // A character takes at least one byte, so this cheap check bounds the work below.
-        if (content.length() > MAX_CONTENT_BYTES) {
+        if (exceedsLimit(content, content.length())) {
             throw tooLarge(content.length() + " characters");
         }
         content = withoutMark(content);
@@ -59,9 +60,14 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
         });
         requireStart(format, document);
         int bytes = content.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes > MAX_CONTENT_BYTES) {
+        if (exceedsLimit(content, bytes)) {
             throw tooLarge(bytes + " bytes");
         }
+    }
+
+    /** A disabled flag counts like an enabled one, which is a byte shorter, so that the kill switch works at the limit. */
+    private static boolean exceedsLimit(String content, int size) {
+        return size > MAX_CONTENT_BYTES && size - DISABLED.matcher(content).results().count() > MAX_CONTENT_BYTES;
     }
 
     /** Checks a document that was written for Roster, where a repeated key is an error. */

@@ -1,6 +1,7 @@
 package dev.roster.server.config;
 
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.history.Decision;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param restoredVersion the version that a rollback or the end of a gray release published again, null for other
  *     actions
  * @param comment null if none
- * @param publishedAt when, by the clock of the member that took the request
+ * @param publishedAt when
  * @param publishedBy the author's user name
  * @param revision store revision of the change
  */
@@ -25,7 +26,7 @@ public record ReleaseEntry(long version, Action action, DocumentFormat format, S
         long revision) {
 
     /** The author of what Roster does by itself; not a valid user name. */
-    public static final String AUTOMATIC = "(automatic)";
+    public static final String AUTOMATIC = Decision.AUTOMATIC;
 
     /** Revision of a version that is not in the store yet. */
     static final long NOT_YET = 0;

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The one decision that every write of an item passes, whichever way it comes, and that a preview shows. It covers review,
- * secrets, references, schema, kind, quota, size and the {@link DefaultPlan}. Thread-safe.
+ * {@link FlagStops}, secrets, references, schema, kind, quota, size and the {@link DefaultPlan}. Thread-safe.
  *
  * <p>These are all the exceptions:
  * <ul>
  * <li>A plan with an {@link Exemption} or an {@link Emergency} skips review.
- * <li>A rollback, an undelete and the promotion of a gray release publish a stored version as it is, and skip schema and kind.
+ * <li>A rollback, an undelete and the promotion of a gray release publish a stored version, and skip schema and kind.
  * <li>A {@link ItemChange.Repair} skips the schema, and the kind too if the current version fails that. So an item that was
  * stored before a check existed can still be stopped.
  * <li>A Git commit decides alone which values are secrets: a plain one is readable in the repository anyway.
@@ -48,8 +48,8 @@ public final class WriteRules {
         DUBBO_METADATA,
         /** It was fetched from the repository, where changes are reviewed. It is not pushed. */
         GIT_COMMIT,
-        /** It disables a flag against the repository, or lifts that; see {@link GitOverrides}. It is not pushed. */
-        GIT_OVERRIDE
+        /** It keeps a stopped flag disabled, or lifts one of the {@link GitOverrides}. It is not pushed. */
+        STOP
     }
 
     /** Creates rules that ignore default plans. */
@@ -71,14 +71,13 @@ public final class WriteRules {
     /**
      * Decides a plan.
      *
-     * @param caller null for a plan without one. Secrets are validated and compared only for a caller who may read them
      * @throws ConfigException if it is rejected
      */
-    Proposal decide(ReadView view, ChangePlan plan, @Nullable Caller caller) {
+    Proposal decide(ReadView view, ChangePlan plan) {
         List<NamespaceName> namespaces = plan.changes().stream().map(change -> change.item().namespace()).distinct()
                 .toList();
         Emergency emergency = review(view, plan, namespaces);
-        Judge judge = new Judge(view, caller, plan.exemption() != Exemption.GIT_COMMIT);
+        Judge judge = new Judge(view, plan.actor(), plan.exemption() != Exemption.GIT_COMMIT);
         DefaultPlan rollout = planned == null ? null : new DefaultPlan(view, plan, planned, judge.now);
         List<ChangeDecision> decisions = plan.changes().stream()
                 .map(change -> judge.decide(change, plan.author(), rollout))
@@ -129,7 +128,7 @@ public final class WriteRules {
                 && !history.wasCurrentSince(restored, decision.entry().publishedAt().minus(Emergency.ON_CALL_REACH))) {
             throw Emergency.tooOld();
         }
-        List<String> enabled = new DisabledFlags(items, item).enabledBy(decision.content());
+        List<String> enabled = items.flagStops(item).enabledBy(decision.content());
         if (!enabled.isEmpty()) {
             throw ForbiddenException.ofOnCall("not enable the disabled flag " + enabled.getFirst());
         }

@@ -118,7 +118,7 @@ class HistoryPoliciesTest {
         policies.set(ADMIN, SHOP, 0, new HistoryPolicy(3, null, 0));
         publish(1);
         for (int i = 0; i < 6; i++) {
-            releases.commit(_ -> new ChangePlan("ann", List.of(
+            releases.commit(_ -> new ChangePlan(new Caller("ann", Role.EDITOR, Caller.Means.NONE, "", null), List.of(
                     new ItemChange.Stage(ITEM, 1L, new Publication(DocumentFormat.TEXT, "staged", null))),
                     List.of(), _ -> List.of()));
         }

@@ -213,7 +213,10 @@ class KeyRotationTest {
         publish("two", new Expectation.Version(1));
         rotation.rotate(ADMIN, NAMESPACE);
 
-        Release back = releases.rollBack(EDITOR, ITEM, 2L, 1, null);
+        Release back = releases
+                .apply(EDITOR,
+                        List.of(new ItemChange.RollBack(ITEM, 2L, 1, null, new ItemUndo.Options(true, false, false))))
+                .getFirst().release();
 
         assertThat(open(back)).isEqualTo("password=one\n");
         RotationState done = runToTheEnd();

@@ -11,6 +11,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
 import dev.roster.server.security.Slice.Position;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -130,7 +131,7 @@ public final class Queues {
         }
         // Catch up first, so that every acknowledged offer is visible even on a lagging member.
         Outcome.await(store.linearizableView());
-        return AuditContext.asStep(caller, "queue.take",
+        return AuditContext.asStep(caller, WritePriority.INCIDENT,
                 () -> room.await(caller, Role.APPLICATION, queue.place(), new FirstItem(queue, session), wait).item());
     }
 

@@ -1,77 +1,100 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.backup.NextState;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.name.ServiceKey;
-import dev.roster.server.store.BackupAmendment;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Lease;
+import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Value;
-import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Keeps the instances with a TTL when a backup is restored, because processes do not go back with it. They replace
- * the backup's. A service that has no instance now gets those of the backup, whose clients may not
- * have reached this cluster yet.
+ * Puts into a restored state what is known about instances now, because processes do not go back with a backup.
+ *
+ * <p>Instances with a TTL replace the backup's. Only a service without any gets those of the backup, whose clients may not have reached
+ * this cluster yet. A persistent instance that has failed since stays out of traffic.
  */
-public final class LiveInstances implements BackupAmendment {
-    private static final KeyRange REGISTRY = RegistryKeys.all();
-    private static final KeyRange HOSTS = RegistryKeys.hosts();
-    private static final List<KeyRange> LEASED = RegistryKeys.leased();
+public final class LiveInstances {
+    /** Copies of the failing instances that a restored backup lacked, for the restore of a newer one. */
+    private static final Key ABSENT = Key.of("cluster/restore/replaced/");
 
     private final Store store;
-    private final InstantSource clock;
+    private final NextState next;
+    private final ReadView backup;
+    private final ReadView present;
 
-    public LiveInstances(Store store, InstantSource clock) {
+    private LiveInstances(Store store, NextState next) {
         this.store = store;
-        this.clock = clock;
+        this.next = next;
+        this.backup = next.view();
+        this.present = next.present();
     }
 
-    @Override
-    public boolean reads(Key key) {
-        return HOSTS.contains(key);
+    public static void keep(Store store, NextState next) {
+        LiveInstances live = new LiveInstances(store, next);
+        next.forEach(live.present, KeyRange.prefix(ABSENT.concat(RegistryKeys.all().from())), copy -> live.remember(
+                Key.of(copy.key().utf8().substring(ABSENT.size()))));
+        next.forEach(live.present, RegistryKeys.all(), stored -> live.remember(stored.key()));
+        next.forEach(live.backup, RegistryKeys.all(), live::ofBackup);
+        next.forEach(live.backup, RegistryKeys.unhealthy(), live::ofBackup);
+        Map<LeaseId, Boolean> kept = new HashMap<>();
+        RegistryKeys.leased().forEach(range -> next.forEach(live.present, range,
+                stored -> !stored.lease().isNone() && kept.computeIfAbsent(stored.lease(), live::holdsOnlyInstances)
+                        ? List.of(new Operation.PutKey(stored.key(), live.value(stored), stored.lease()))
+                        : List.of()));
     }
 
-    @Override
-    public boolean reads(KeyValue stored, Map<Key, KeyValue> earlier) {
-        return reads(stored.key()) || isSuperseded(stored, store.view());
-    }
-
-    @Override
-    public List<Operation> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
-            Revision amended) {
-        List<Operation> operations = new ArrayList<>();
-        backup.values().stream().filter(one -> isSuperseded(one, present))
-                .forEach(one -> operations.add(new Operation.DeleteKeys(one.key())));
-        for (Lease lease : store.leases()) {
-            List<Key> keys = store.keysOf(lease.id());
-            // The client of a lease with other keys must notice that those are lost.
-            if (keys.stream().allMatch(key -> LEASED.stream().anyMatch(range -> range.contains(key)))) {
-                keys.stream().flatMap(key -> present.find(key).stream())
-                        .forEach(stored -> operations.addAll(BackupAmendment.unlessDamaged(stored.key(),
-                                () -> List.of(new Operation.PutKey(stored.key(), value(stored, backup), lease.id())))));
-            }
-        }
-        return operations;
+    /** The client of a lease with other keys must notice that those are lost. */
+    private boolean holdsOnlyInstances(LeaseId lease) {
+        List<KeyRange> ranges = RegistryKeys.leased();
+        return store.keysOf(lease).stream().allMatch(key -> ranges.stream().anyMatch(range -> range.contains(key)));
     }
 
     private static boolean isInstance(Key key) {
-        return RegistryKeys.isUnhealthy(key) || (REGISTRY.contains(key) && !RegistryKeys.isDefinition(key));
+        return RegistryKeys.isUnhealthy(key) || (RegistryKeys.all().contains(key) && !RegistryKeys.isDefinition(key));
+    }
+
+    private Optional<RegisteredInstance> failing(Key key) {
+        return present.find(key).or(() -> present.find(ABSENT.concat(key))
+                .map(copy -> new KeyValue(key, copy.value(), copy.created(), copy.modified(), copy.version(),
+                        copy.lease())))
+                .filter(stored -> stored.lease().isNone() && isInstance(key)).map(InstanceRecord::read)
+                .filter(instance -> !instance.status().isHealthy());
+    }
+
+    private List<Operation> remember(Key key) {
+        return failing(key).filter(_ -> backup.find(key).isEmpty()).stream()
+                .<Operation>map(instance -> new Operation.PutKey(ABSENT.concat(key), InstanceRecord.write(instance)))
+                .toList();
+    }
+
+    private List<Operation> ofBackup(KeyValue stored) {
+        if (isSuperseded(stored)) {
+            return List.of(new Operation.DeleteKeys(stored.key()));
+        }
+        return failing(stored.key()).filter(_ -> stored.lease().isNone()).stream()
+                .<Operation>mapMulti((now, operations) -> {
+                    RegisteredInstance then = InstanceRecord.read(stored);
+                    // The present state is the older one if it came from an earlier backup.
+                    if (!now.statusSince().isBefore(then.statusSince())
+                            && now.registration().endpoint().equals(then.registration().endpoint())) {
+                        operations.accept(
+                                new Operation.PutKey(stored.key(), InstanceRecord.write(then.withHealthOf(now))));
+                    }
+                }).toList();
     }
 
     /** Returns whether a key of the backup is an instance to leave out. On a shared lease that lives on, it would never expire. */
-    private static boolean isSuperseded(KeyValue stored, ReadView present) {
+    private boolean isSuperseded(KeyValue stored) {
         Key key = stored.key();
         if (!isInstance(key) || present.find(key).isPresent()) {
             return false;
@@ -86,15 +109,17 @@ public final class LiveInstances implements BackupAmendment {
     }
 
     /** An instance is marked while its host is in maintenance, which is as in the backup. */
-    private Value value(KeyValue stored, Map<Key, KeyValue> backup) {
+    private Value value(KeyValue stored) {
         if (!isInstance(stored.key())) {
             return stored.value();
         }
         RegisteredInstance instance = InstanceRecord.read(stored);
-        Key host = RegistryKeys.ofHost(instance.key().service().namespace(), instance.registration().endpoint().host());
-        HostMaintenance maintenance = Optional.ofNullable(backup.get(host)).map(HostRecord::read).orElse(null);
+        HostMaintenance maintenance = backup
+                .find(RegistryKeys.ofHost(instance.key().service().namespace(),
+                        instance.registration().endpoint().host()))
+                .map(HostRecord::read).orElse(null);
         return Objects.equals(maintenance, instance.interventions().maintenance())
                 ? stored.value()
-                : InstanceRecord.write(instance.with(instance.interventions().during(maintenance), clock.instant()));
+                : InstanceRecord.write(instance.with(instance.interventions().during(maintenance), next.now()));
     }
 }

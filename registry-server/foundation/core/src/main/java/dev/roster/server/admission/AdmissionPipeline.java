@@ -87,7 +87,7 @@ public final class AdmissionPipeline {
             if (action != null && action.isEmpty()) {
                 AuditContext.beginWithoutEntry(caller);
             } else if (action != null && caller != null) {
-                AuditContext.begin(caller, action, target, requestId);
+                AuditContext.begin(caller, action, target, requestId).prioritize(call.policy().priority());
             }
             authorize();
         }

@@ -2,6 +2,7 @@ package dev.roster.server.admission;
 
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,12 @@ public record Call(String protocol, String operation, @Nullable Caller caller, @
     public static final String API = "api";
 
     /** The rules of a call. The audit action is empty for writes without an entry, and null if writes are denied. */
-    public record Policy(Kind kind, Quota quota, Role role, RoleCheck roleCheck, @Nullable String action) {}
+    public record Policy(Kind kind, Quota quota, Role role, RoleCheck roleCheck, @Nullable String action,
+            WritePriority priority) {
+        public Policy(Kind kind, Quota quota, Role role, RoleCheck roleCheck, @Nullable String action) {
+            this(kind, quota, role, roleCheck, action, WritePriority.ORDINARY);
+        }
+    }
 
     /** Only a {@code READ} is rejected until the member has caught up. Probes and diagnostics are {@code STATUS}. */
     public enum Kind {

@@ -73,6 +73,22 @@ public final class BackupFile {
         }
     }
 
+    void read(Consumer<KeyValue> keys) throws IOException {
+        try (DataInputStream input = open()) {
+            BackupReader.read(input, keys);
+        }
+    }
+
+    void read(BackupReader.Sink sink) throws IOException {
+        try (DataInputStream input = open()) {
+            BackupReader.read(input::readFully, sink);
+        }
+    }
+
+    private DataInputStream open() throws IOException {
+        return new DataInputStream(new BufferedInputStream(Files.newInputStream(path), 1 << 16));
+    }
+
     public Path path() {
         return path;
     }

@@ -7,11 +7,12 @@ import dev.roster.server.store.BackupReader.BackupHeader;
 import dev.roster.server.store.BackupWriter;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Lineage;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -22,6 +23,8 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Takes backups: the whole state at one revision that includes all acknowledged writes. */
@@ -48,8 +51,10 @@ public final class Backups {
         // Read after the view: a key whose lease has expired since is left out, as it is gone by now.
         List<Lease> leases = store.leases();
         DataVersion dataVersion = store.dataVersion();
-        String origin = cluster.state().members().stream().map(ClusterMember::id).collect(Collectors.joining(", "));
-        return new Backup(new BackupHeader(origin, view.revision(), clock.instant()), dataVersion, view, leases);
+        ClusterView.ClusterState state = cluster.state();
+        String origin = state.members().stream().map(ClusterMember::id).collect(Collectors.joining(", "));
+        return new Backup(new BackupHeader(origin, view.revision(), clock.instant()), dataVersion, view, leases,
+                Lineage.of(view, state.cluster()));
     }
 
     /** A backup that is about to be written, once. */
@@ -58,18 +63,15 @@ public final class Backups {
         private final DataVersion dataVersion;
         private final ReadView view;
         private final List<Lease> leases;
+        private final Lineage lineage;
 
-        private Backup(BackupHeader header, DataVersion dataVersion, ReadView view, List<Lease> leases) {
+        private Backup(BackupHeader header, DataVersion dataVersion, ReadView view, List<Lease> leases,
+                Lineage lineage) {
+            this.lineage = lineage;
             this.header = header;
             this.dataVersion = dataVersion;
             this.view = view;
             this.leases = leases;
-        }
-
-        /** Returns a copy with its revision bumped, so that a store restored from it continues after that revision. */
-        public Backup ahead(long revisions) {
-            return new Backup(new BackupHeader(header.origin(), new Revision(header.revision().value() + revisions),
-                    header.time()), dataVersion, view, leases);
         }
 
         public long revision() {
@@ -92,12 +94,27 @@ public final class Backups {
                 known.add(lease.id());
                 sink.lease(lease.id(), lease.ttl());
             }
-            view.scan(KeyRange.ALL, key -> {
-                if (known.contains(key.lease()) && !key.key().startsWith(Restoration.AREA)) {
+            keys(key -> {
+                if (known.contains(key.lease())) {
                     sink.key(key);
                 }
-                return true;
             });
+        }
+
+        /** A cluster that was never restored has stored no lineage, so its backups get one here. */
+        private void keys(Consumer<KeyValue> sink) {
+            Predicate<KeyValue> pass = key -> {
+                if (!key.key().startsWith(KeyKinds.NOT_IN_BACKUPS)) {
+                    sink.accept(key);
+                }
+                return true;
+            };
+            view.scan(new KeyRange(KeyRange.ALL.from(), Lineage.KEY), pass);
+            if (!lineage.ids().isEmpty()) {
+                sink.accept(
+                        new KeyValue(Lineage.KEY, lineage.write(), view.revision(), view.revision(), 1, LeaseId.NONE));
+            }
+            view.scan(KeyRange.ALL.after(Lineage.KEY), pass);
         }
 
         /**
@@ -108,7 +125,7 @@ public final class Backups {
          */
         public void writeTo(OutputStream output) throws IOException {
             DataOutputStream data = new DataOutputStream(new BufferedOutputStream(output, BUFFER_BYTES));
-            BackupWriter.write(data, header, dataVersion, view, leases, Restoration.AREA);
+            BackupWriter.write(data, header, dataVersion, leases, this::keys);
             data.flush();
         }
     }

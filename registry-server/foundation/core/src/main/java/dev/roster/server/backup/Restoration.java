@@ -1,66 +1,46 @@
 package dev.roster.server.backup;
 
 import dev.roster.server.backup.BackupFile.UnusableBackupException;
-import dev.roster.server.store.BackupAmendment;
+import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.store.BackupReader;
-import dev.roster.server.store.BackupWriter;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.CommandResult.Restored;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Lease;
-import dev.roster.server.store.LeaseId;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.ReplacedKeys;
 import dev.roster.server.store.RestoreMark;
-import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
+import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.StoreException.UpgradeInProgressException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.LongAccumulator;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Restores backups. The file is staged in the store in parts, by ordinary writes; then one command replaces the state
- * on all members atomically. A failure before that changes nothing.
- *
- * <p>Keys: {@code cluster/restore/part/<id>/<number>} during a restore, the {@link RestoreMark} and {@link ReplacedKeys}.
- * Backups exclude all keys below {@code cluster/restore/}, so console sessions are there too.
+ * Restores backups. The {@link NextState} is staged in the store in parts, by ordinary writes; then one command replaces the state on
+ * all members atomically. A failure before that changes nothing.
  */
 public final class Restoration {
-
-    /** The prefix of all keys that backups exclude. */
-    static final Key AREA = Key.of("cluster/restore/");
+    /** Each one fails only because something was stopped meanwhile. */
+    private static final int ATTEMPTS = 3;
 
     /** Bytes of one part: a log entry of the usual size. */
     private static final int PART_BYTES = 256 * 1024;
@@ -72,19 +52,45 @@ public final class Restoration {
     private final Path directory;
     private final InstantSource clock;
     private final LongSupplier maxBytes;
-    private final List<BackupAmendment> amendments;
+    private final ClusterView cluster;
+    private final Rules rules;
     private final Semaphore turn = new Semaphore(1);
+
+    /** What the features contribute to a restore. */
+    public interface Rules {
+        /** Brings a state in line with the stops that it has, and holds what would go on by itself. */
+        void apply(NextState next);
+
+        /** Returns the ids of the master keys that a state needs and this member lacks. */
+        default List<String> missingMasterKeys(NextState next) {
+            return List.of();
+        }
+    }
+
+    /** Saves the state that is about to be replaced, and returns where. */
+    @FunctionalInterface
+    public interface Saver {
+        Path save() throws IOException;
+    }
+
+    /**
+     * What an admin has asked for.
+     *
+     * @param replacesAccess whether users, tokens, grants and review rules of the cluster's own backup replace the present ones
+     * @param withoutMasterKey whether a backup is accepted whose secrets cannot be read
+     */
+    public record Options(boolean replacesAccess, boolean withoutMasterKey) {}
 
     /**
      * Restores into a store.
      *
      * @param directory where uploaded files are kept until they are restored
      * @param maxBytes how much memory keys, values and leases may take
-     * @param amendments what to keep when a backup is {@linkplain #receive received}
      */
-    public Restoration(Store store, Path directory, LongSupplier maxBytes, InstantSource clock,
-            BackupAmendment... amendments) {
-        this.amendments = List.of(amendments);
+    public Restoration(Store store, ClusterView cluster, Path directory, LongSupplier maxBytes, InstantSource clock,
+            Rules rules) {
+        this.cluster = cluster;
+        this.rules = rules;
         this.clock = clock;
         this.store = store;
         this.directory = directory;
@@ -94,72 +100,30 @@ public final class Restoration {
     /**
      * Receives a backup, validates it completely, and replaces the state with it.
      *
-     * @return what was restored, empty if another restoration is under way
+     * @return what was restored, empty if another restoration is under way, or things keep being stopped
      * @throws UnusableBackupException if it can't be restored
      */
-    public Optional<RestoreOutcome> receive(InputStream backup) throws IOException {
+    public Optional<RestoreOutcome> receive(InputStream backup, Options options, Saver replaced) throws IOException {
         return withFile(backup, file -> {
             BackupFile received = BackupFile.check(file, "The body");
-            requireRoom(received);
-            BackupReader.BackupHeader header = received.contents().header();
-            Restored restored = restore(amend(received), false);
-            return new RestoreOutcome(header.origin(), header.revision().value(), header.time(),
-                    restored.revision().value());
-        });
-    }
-
-    /** Changes the file, because clients would get the backup's values before any write that follows the restore. */
-    private BackupFile amend(BackupFile file) throws IOException {
-        NavigableMap<Key, KeyValue> keys = new TreeMap<>();
-        try (DataInputStream input = open(file)) {
-            BackupReader.read(input, key -> {
-                if (amendments.stream().anyMatch(by -> by.reads(key, keys))) {
-                    keys.put(key.key(), key);
-                }
-            });
-        }
-        ReadView present = Outcome.await(store.linearizableView());
-        Revision taken = file.contents().header().revision();
-        Revision amended = new Revision(Math.max(taken.value(), present.revision().value()) + 1);
-        Map<Key, PutKey> values = new HashMap<>();
-        Set<Key> removed = new HashSet<>();
-        Consumer<Operation> apply = change -> {
-            switch (change) {
-                case PutKey put -> {
-                    values.put(put.key(), put);
-                    keys.put(put.key(), new KeyValue(put.key(), put.value(), amended, amended, 1, put.lease()));
-                }
-                case DeleteKeys delete -> {
-                    removed.add(delete.range().from());
-                    values.remove(delete.range().from());
-                    keys.remove(delete.range().from());
-                }
-                default -> throw new IllegalArgumentException("not a change of a key: " + change);
+            if (DataVersion.NEWEST.isAfter(store.dataVersion())) {
+                throw new UpgradeInProgressException();
             }
-        };
-        ReplacedKeys.carry(present, clock.instant()).forEach(apply);
-        amendments.forEach(by -> by.amend(keys, taken, present, amended).forEach(apply));
-        Map<LeaseId, Lease> leases = new HashMap<>();
-        values.values().forEach(put -> store.findLease(put.lease()).ifPresent(lease -> leases.put(lease.id(), lease)));
-        // A lease may have expired meanwhile.
-        values.values().removeIf(put -> !put.lease().isNone() && !leases.containsKey(put.lease()));
-        if (values.isEmpty() && removed.isEmpty()) {
-            return file;
-        }
-        Path copy = directory.resolve("amended.backup");
-        try {
-            try (DataInputStream input = open(file);
-                    var output = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(copy)))) {
-                BackupWriter.copy(input, file.contents(), values, leases.values(), removed, amended, output);
+            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+                Prepared next = prepare(received, options, false);
+                Path saved = replaced.save();
+                try {
+                    BackupReader.BackupHeader header = received.contents().header();
+                    return Optional.of(new RestoreOutcome(header.origin(), header.revision().value(), header.time(),
+                            swap(next).revision().value(), next.own, saved));
+                } catch (InvalidCommandException e) {
+                    if (!e.field().equals("conditions")) {
+                        throw e;
+                    }
+                }
             }
-            return BackupFile.check(Files.move(copy, file.path(), StandardCopyOption.REPLACE_EXISTING));
-        } finally {
-            Files.deleteIfExists(copy);
-        }
-    }
-
-    private static DataInputStream open(BackupFile file) throws IOException {
-        return new DataInputStream(new BufferedInputStream(Files.newInputStream(file.path())));
+            return Optional.<RestoreOutcome>empty();
+        }).flatMap(outcome -> outcome);
     }
 
     /**
@@ -173,10 +137,10 @@ public final class Restoration {
         return withFile(backup, file -> {
             KeyCounts census = new KeyCounts(user);
             BackupFile checked = BackupFile.check(file, "The file", census::add);
-            requireRoom(checked);
+            NextState next = next(checked, false);
             BackupReader.BackupHeader header = checked.contents().header();
             return new Inspection(header.origin(), header.revision().value(), header.time(), census,
-                    KeyCounts.of(store.view(), user));
+                    KeyCounts.of(store.view(), user), next.isOwn(), rules.missingMasterKeys(next));
         });
     }
 
@@ -237,72 +201,81 @@ public final class Restoration {
     Holding look() {
         ReadView view = Outcome.await(store.linearizableView());
         return new Holding(Optional.of(RestoreMark.read(view).backup()).filter(id -> !id.isEmpty()),
-                view.count(KeyRange.ALL) == view.count(KeyRange.prefix(AREA)));
+                view.count(KeyRange.ALL) == view.count(KeyRange.prefix(KeyKinds.NOT_IN_BACKUPS)));
     }
 
     /**
-     * Replaces the state.
+     * Fills an empty store. Its master key may come later.
      *
-     * @param file what to restore
-     * @param ontoEmpty whether to fail unless the store is empty
-     * @throws dev.roster.server.store.StoreException.InvalidCommandException if {@code ontoEmpty} and it is not, with
-     *     the field {@code store}
+     * @throws InvalidCommandException if the store is not empty, with the field {@code store}
      * @throws UnusableBackupException if it exceeds the memory limit, which would exhaust every member
-     * @throws StoreException for the reasons of any write
      */
-    public Restored restore(BackupFile file, boolean ontoEmpty) throws IOException {
+    public Restored seed(BackupFile file) throws IOException {
         if (file.contents().dataVersion().isAfter(store.dataVersion())) {
             throw new UpgradeInProgressException();
         }
-        requireRoom(file);
-        String prefix = "cluster/restore/part/" + file.id() + "/";
+        return swap(prepare(file, new Options(true, true), true));
+    }
+
+    private NextState next(BackupFile file, boolean replacesAccess) throws IOException {
+        requireRoom(file.contents().bytes());
+        NextState next = new NextState(store, file, cluster.state().cluster(), replacesAccess, clock.instant());
+        rules.apply(next);
+        requireRoom(next.bytes());
+        return next;
+    }
+
+    /** A next state in a file, so that its memory is free again before the members build theirs. */
+    private record Prepared(Path file, Restore command, boolean own) {}
+
+    private Prepared prepare(BackupFile file, Options options, boolean ontoEmpty) throws IOException {
+        NextState next = next(file, options.replacesAccess());
+        List<String> missing = options.withoutMasterKey() ? List.of() : rules.missingMasterKeys(next);
+        if (!missing.isEmpty()) {
+            throw new UnusableBackupException(
+                    "The backup's secrets need the master key " + String.join(" and ", missing)
+                            + ", which this member lacks.",
+                    "Nothing was changed. Add that key to the members' master keys, or set withoutMasterKey=true and add it afterwards.");
+        }
+        Path written = directory.resolve("next.backup");
+        try (var output = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(written)))) {
+            next.writeTo(output);
+        }
+        return new Prepared(written, next.command(Key.of("cluster/restore/part/" + file.id() + "/"), ontoEmpty),
+                next.isOwn());
+    }
+
+    private Restored swap(Prepared next) throws IOException {
+        String prefix = next.command.parts().utf8();
         boolean restored = false;
-        try {
-            long highest = highestVersion(file);
-            stage(file, prefix);
-            Value mark = RestoreMark.next(Outcome.await(store.linearizableView()), file.id(), clock.instant(), highest,
-                    file.contents().header().time());
-            Restored result = Outcome.await(store.restore(
-                    new Restore(Key.of(prefix), ontoEmpty, new PutKey(RestoreMark.KEY, mark))));
-            restored = true;
-            return result;
-        } catch (StateFullException e) {
-            throw new StateFullException(e.limitBytes(), e.retryAfter(),
-                    ("a restore needs room for its file (%d MiB) beside the current data."
-                            + " Nothing was changed. Free that space, or restore into an empty cluster")
-                            .formatted((Files.size(file.path()) >> 20) + 1));
-        } finally {
-            if (!restored) {
-                removeParts(prefix);
-            }
-        }
-    }
-
-    private static long highestVersion(BackupFile file) throws IOException {
-        LongAccumulator highest = new LongAccumulator(Math::max, 0);
-        try (DataInputStream input = open(file)) {
-            BackupReader.read(input, key -> highest.accumulate(RestoreMark.versionOf(key.key())));
-        }
-        return highest.get();
-    }
-
-    private void requireRoom(BackupFile file) {
-        long bytes = file.contents().bytes();
-        if (bytes > maxBytes.getAsLong()) {
-            throw new UnusableBackupException("The backup's data needs %d MiB of memory, %d MiB are allowed."
-                    .formatted((bytes >> 20) + 1, maxBytes.getAsLong() >> 20),
-                    "Nothing was changed. Give all members a larger heap, or set roster.store.max-size.");
-        }
-    }
-
-    private void stage(BackupFile file, String prefix) throws IOException {
-        try (InputStream bytes = Files.newInputStream(file.path())) {
+        try (InputStream bytes = Files.newInputStream(next.file)) {
             byte[] part = bytes.readNBytes(PART_BYTES);
             for (int number = 0; part.length > 0; number++) {
                 Key key = Key.of("%s%08d".formatted(prefix, number));
                 Outcome.await(store.commit(Txn.of(new PutKey(key, Value.of(part)).withoutPrevious())));
                 part = bytes.readNBytes(PART_BYTES);
             }
+            Restored result = Outcome.await(store.restore(next.command));
+            restored = true;
+            return result;
+        } catch (StateFullException e) {
+            throw new StateFullException(e.limitBytes(), e.retryAfter(),
+                    ("a restore needs room for its file (%d MiB) beside the current data."
+                            + " Nothing was changed. Free that space, or restore into an empty cluster")
+                            .formatted((Files.size(next.file) >> 20) + 1));
+        } finally {
+            if (!restored) {
+                removeParts(prefix);
+            }
+            Files.delete(next.file);
+        }
+    }
+
+    private void requireRoom(long bytes) {
+        if (bytes > maxBytes.getAsLong()) {
+            throw new UnusableBackupException("The backup's data needs %d MiB of memory, %d MiB are allowed."
+                    .formatted((bytes >> 20) + 1, maxBytes.getAsLong() >> 20),
+                    "Nothing was changed. Give all members a larger heap, or set roster.store.max-size.");
         }
     }
 
@@ -322,8 +295,10 @@ public final class Restoration {
      * @param time when it was made
      * @param inBackup what it holds
      * @param inCluster what this member holds now
+     * @param own whether it is of this cluster, or of one that it was restored from
      */
-    public record Inspection(String origin, long revision, Instant time, KeyCounts inBackup, KeyCounts inCluster) {}
+    public record Inspection(String origin, long revision, Instant time, KeyCounts inBackup, KeyCounts inCluster,
+            boolean own, List<String> missingMasterKeys) {}
 
     /**
      * The result of a restore, for edges, which do not see store types.
@@ -332,6 +307,8 @@ public final class Restoration {
      * @param backupRevision the revision that the backup showed
      * @param backupTime when it was made
      * @param revision the revision of the store now
+     * @param saved the backup of the replaced state
      */
-    public record RestoreOutcome(String origin, long backupRevision, Instant backupTime, long revision) {}
+    public record RestoreOutcome(String origin, long backupRevision, Instant backupTime, long revision, boolean own,
+            Path saved) {}
 }

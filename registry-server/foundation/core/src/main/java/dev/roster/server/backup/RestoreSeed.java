@@ -88,10 +88,10 @@ public final class RestoreSeed {
             if (!state.member().equals(state.leader())) {
                 return Attempt.WAITING;
             }
-            Restored restored = restoration.restore(backup, true);
+            Restored restored = restoration.seed(backup);
             log.info(
                     "Restored the backup of {} at revision {}, made at {}: {} keys. The store continues at revision {}.",
-                    restored.backup().origin(), restored.backup().revision().value(), restored.backup().time(),
+                    restored.backup().origin(), backup.contents().header().revision().value(), restored.backup().time(),
                     backup.contents().keys(), restored.revision().value());
         }
         Files.delete(file);

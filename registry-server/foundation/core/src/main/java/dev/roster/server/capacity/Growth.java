@@ -1,5 +1,6 @@
 package dev.roster.server.capacity;
 
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.security.audit.AuditEntry;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
@@ -62,14 +63,14 @@ final class Growth {
                 ? null
                 : events.stream().map(KeyEvent::current).filter(Objects::nonNull)
                         .flatMap(stored -> AuditEntry.storedAs(stored).stream())
-                        .filter(entry -> IncidentSteps.includes(entry.action(), entry.target())).findFirst()
+                        .filter(entry -> entry.priority() != WritePriority.ORDINARY).findFirst()
                         .orElse(null);
         for (KeyEvent event : events) {
             add(event.previous(), -1, step != null);
             add(event.current(), 1, step != null);
         }
         if (step != null) {
-            Tier tier = IncidentSteps.tier(step.action(), step.target(), added);
+            Tier tier = IncidentSteps.tier(step.priority(), added);
             if (tier.isHalved()) {
                 byCaller.merge(new Account(step.caller(), tier), added, Long::sum);
             }

@@ -112,12 +112,13 @@ final class AccountRecorder {
 
     private Optional<Caller> storeAccount(Caller asserted) {
         try {
-            return AuditContext.asStep(asserted, "account.store", () -> OptimisticChange.byThePresent(store, view -> {
-                Caller caller = named(view, asserted);
-                return !needsStoring(view, caller) || commit(view, Account.of(view, caller))
-                        ? Optional.of(caller)
-                        : Optional.empty();
-            }));
+            return AuditContext.asStep(asserted, WritePriority.ACCESS,
+                    () -> OptimisticChange.byThePresent(store, view -> {
+                        Caller caller = named(view, asserted);
+                        return !needsStoring(view, caller) || commit(view, Account.of(view, caller))
+                                ? Optional.of(caller)
+                                : Optional.empty();
+                    }));
         } catch (StoreException | AccessConflictException e) {
             pausedUntil = clock.instant().plus(PAUSE);
             log.warn("The account of {} is not stored yet, so it cannot take part in reviews: {}", asserted.name(),

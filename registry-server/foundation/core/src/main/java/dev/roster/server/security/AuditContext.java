@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditContext {
 
-    /** In the target of a publication that only brings back earlier states. A full store treats it like a rollback. */
-    public static final String REVERTS = "reverts";
-
     /** Maximum number of changes listed in one entry; a change set can have 200. */
     static final int MAX_CHANGES = 50;
 
@@ -88,6 +85,7 @@ public final class AuditContext {
         private final Map<String, AuditChange> changes = new LinkedHashMap<>();
         private final Permits permits = new Permits();
         private volatile boolean stored;
+        private volatile WritePriority priority = WritePriority.ORDINARY;
 
         public Act(Caller caller, String action, Map<String, String> target, @Nullable String requestId) {
             this.caller = caller;
@@ -98,6 +96,16 @@ public final class AuditContext {
 
         public Caller caller() {
             return caller;
+        }
+
+        public WritePriority priority() {
+            return priority;
+        }
+
+        /** Declares its priority, unless it has one above the ordinary already. */
+        public Act prioritize(WritePriority declared) {
+            priority = priority == WritePriority.ORDINARY ? declared : priority;
+            return this;
         }
 
         /** Returns the action name, as object and verb. */
@@ -183,6 +191,11 @@ public final class AuditContext {
         }
     }
 
+    /** Declares that the current action turns out to handle an incident. */
+    public static void handlesIncident() {
+        current().ifPresent(act -> act.prioritize(WritePriority.INCIDENT));
+    }
+
     /** Renames the current action, when it turns out to do more than its name said. */
     public static void rename(String action) {
         current().ifPresent(act -> act.action = action);
@@ -240,9 +253,9 @@ public final class AuditContext {
         return within(new Context(null, context.permits, context.enclosing, caller), step);
     }
 
-    /** Runs a step whose writes get no entry, but which has a name, so that a full store can let it use its reserve. */
-    public static <T> T asStep(Caller caller, String name, Supplier<T> step) {
-        return during(new Act(caller, name, Map.of(), null), () -> outside(step));
+    /** Runs a step whose writes get no entry, but may use the reserve of a full store. */
+    public static <T> T asStep(Caller caller, WritePriority priority, Supplier<T> step) {
+        return during(new Act(caller, "", Map.of(), null).prioritize(priority), () -> outside(step));
     }
 
     /** Runs a step as another action, and then restores the previous context. */

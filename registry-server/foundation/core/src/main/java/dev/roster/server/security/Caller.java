@@ -220,6 +220,11 @@ public record Caller(String name, Rights rights, Means means, String address, @N
     }
 
     boolean isApplication() {
+        return isApplication(name);
+    }
+
+    /** Returns whether a caller's name is that of an application. No user's name has a colon. */
+    public static boolean isApplication(String name) {
         return name.indexOf(':') >= 0;
     }
 }

@@ -109,7 +109,8 @@ public final class DirectorySync {
         SortedSet<UserName> groups = found.map(Person::groups).orElse(null);
         checks.put(user, new Check(now, groups));
         String action = groups == null ? "account.left" : "account.groups-changed";
-        if (AuditContext.asStep(SELF, action, () -> groups == null ? leave(view, account) : regroup(tokens, groups))) {
+        if (AuditContext.asStep(SELF, WritePriority.ACCESS,
+                () -> groups == null ? leave(view, account) : regroup(tokens, groups))) {
             audit.record(SELF, action, Map.of("account", user), AuditLog.DONE);
         }
     }

@@ -5,6 +5,7 @@ import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.KeyRange;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,15 +18,23 @@ import org.jspecify.annotations.Nullable;
  * @param role any but {@link Role#NONE}; {@link Role#ADMIN} on the whole namespace only
  * @param kind null for the whole namespace
  * @param name null for all of the kind; else a name, or a prefix followed by {@code *}; keys as in {@link KeyNames}
+ * @param duty if there is one, the kind is items and the name is that of an application, or null for all
  */
-public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
-
+public record Grant(Role role, @Nullable Kind kind, @Nullable String name, @Nullable Duty duty) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.:_-]{0,127}\\*?");
     private static final Pattern TEXT = Pattern.compile("(\\S+)(?: ([a-z]+)(?:/(\\S+))?)?");
 
-    /** These two grants are stored as grants on names that no item can have. */
-    private static final String OWNER = "owner:";
-    private static final String ON_CALL = "on-call:";
+    /** A responsibility for an application, which implies ordinary grants. */
+    public enum Duty {
+        OWNER("owner:"), ON_CALL("on-call:");
+
+        /** What stands before the application's name in the stored text. No item's name has a colon. */
+        private final String prefix;
+
+        Duty(String prefix) {
+            this.prefix = prefix;
+        }
+    }
 
     /** Leaves room for the prefixes of its items. */
     private static final Pattern APPLICATION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,109}");
@@ -45,10 +54,18 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         }
         if (name != null && kind == Kind.KV) {
             name = KeyNames.of(KeyNames.parse(name));
+        } else if (name != null && duty == null && kind == Kind.ITEMS && dutyIn(role, name).isPresent()) {
+            duty = dutyIn(role, name).orElseThrow();
+            name = name.equals(duty.prefix) ? null : name.substring(duty.prefix.length());
         } else if (name != null && !NAME.matcher(name).matches()) {
             throw new InvalidArgumentException("name", name,
                     "a name, or a prefix followed by * (orders-*), of at most 128 characters");
         }
+    }
+
+    /** Creates a grant without a duty. */
+    public Grant(Role role, @Nullable Kind kind, @Nullable String name) {
+        this(role, kind, name, null);
     }
 
     /** Creates a grant on a whole namespace. */
@@ -58,7 +75,7 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
 
     /** Returns the grant of a role on an application's service, items, flags and routing rules. */
     public static Grant owning(Role role, @Nullable String application) {
-        return new Grant(role, Kind.ITEMS, OWNER + checkedApplication(application));
+        return new Grant(role, Kind.ITEMS, checkedApplication(application), Duty.OWNER);
     }
 
     /**
@@ -70,7 +87,7 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         if (role != Role.EDITOR) {
             throw new InvalidArgumentException("role", role.label(), "editor, with the kind on_call");
         }
-        return new Grant(role, Kind.ITEMS, ON_CALL + (application == null ? "" : checkedApplication(application)));
+        return new Grant(role, Kind.ITEMS, application == null ? null : checkedApplication(application), Duty.ON_CALL);
     }
 
     private static String checkedApplication(@Nullable String name) {
@@ -82,18 +99,21 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
 
     /** Returns the application that it makes its holder an owner of. */
     public Optional<String> owned() {
-        return application(OWNER).filter(application -> !application.isEmpty());
+        return Optional.ofNullable(name).filter(_ -> duty == Duty.OWNER);
     }
 
     /** Returns the application that it puts its holder on call for; an empty name for the whole namespace. */
     public Optional<String> onCallFor() {
-        return application(ON_CALL).filter(_ -> role == Role.EDITOR);
+        return Optional.of(name == null ? "" : name).filter(_ -> duty == Duty.ON_CALL);
     }
 
-    private Optional<String> application(String prefix) {
-        return Optional.ofNullable(name).filter(text -> kind == Kind.ITEMS && text.startsWith(prefix))
-                .map(text -> text.substring(prefix.length()))
-                .filter(application -> application.isEmpty() || APPLICATION.matcher(application).matches());
+    /** Recognizes the stored form of a duty. */
+    private static Optional<Duty> dutyIn(Role role, String text) {
+        return Stream.of(Duty.values())
+                .filter(one -> text.startsWith(one.prefix) && (one == Duty.OWNER || role == Role.EDITOR))
+                .filter(one -> APPLICATION.matcher(text.substring(one.prefix.length())).matches()
+                        || text.equals(Duty.ON_CALL.prefix))
+                .findAny();
     }
 
     /** Returns the ordinary grants that come with owning an application, or with being on call. */
@@ -144,6 +164,9 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
 
     /** Returns whether it covers a scope in its namespace. */
     boolean covers(@Nullable Kind where, @Nullable String what) {
+        if (duty != null) {
+            return false;
+        }
         if (kind == null || stem().isEmpty()) {
             return kind == null || kind == where;
         }
@@ -161,6 +184,7 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
 
     @Override
     public String toString() {
-        return role.label() + (kind == null ? "" : " " + kind.label()) + (name == null ? "" : "/" + name);
+        return role.label() + (kind == null ? "" : " " + kind.label())
+                + (duty != null ? "/" + duty.prefix + Objects.toString(name, "") : name == null ? "" : "/" + name);
     }
 }

@@ -44,6 +44,9 @@ public final class GrantSet {
 
         void add(Grant grant) {
             highest = higher(highest, grant.role());
+            if (grant.duty() != null) {
+                return;
+            }
             if (grant.stem().isEmpty()) {
                 all = higher(all, grant.role());
             } else if (grant.isPrefix()) {
@@ -180,7 +183,10 @@ public final class GrantSet {
     /** Returns whether every grant of another set is covered by one of these. */
     boolean includes(GrantSet other) {
         // A name that ends with * matches only prefix grants, since no resource has such a name.
-        return other.grants.stream().allMatch(grant -> on(grant.kind(), grant.name()).includes(grant.role()));
+        return other.grants.stream()
+                .allMatch(grant -> on(grant.kind(), grant.duty() == null ? grant.name() : null).includes(grant.role())
+                        || (grant.duty() != null && grants.stream().anyMatch(own -> own.duty() == grant.duty()
+                                && Objects.equals(own.name(), grant.name()) && own.role().includes(grant.role()))));
     }
 
     @Override

@@ -142,6 +142,10 @@ public final class Users {
         return OptimisticChange.byThePresent(store, view -> {
             Optional<StoredUser> present = StoredUser.find(view, name);
             checkAccess(caller, name, role != null || secrets != null, hash != null, present);
+            if (role == Role.ADMIN && BlockIndex.read(view).covers(view, name.value())) {
+                throw new AccessConflictException(
+                        name + " is blocked, and a block does not keep a local admin out; lift the block first");
+            }
             List<Operation> sessions = hash == null || present.isEmpty()
                     ? List.of()
                     : TokenTable.deletionsOfSessions(view, name, TokenTable.MAX_PER_USER);

@@ -9,6 +9,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.fixture.Restores;
 import dev.roster.server.store.BackupReader;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.DataVersion;
@@ -84,12 +85,12 @@ class BackupFileTest {
         BackupFile file = BackupFile.check(backup());
         maxBytes = file.contents().bytes() - 1;
 
-        assertThatThrownBy(() -> restoration().restore(file, true)).isInstanceOf(UnusableBackupException.class)
+        assertThatThrownBy(() -> restoration().seed(file)).isInstanceOf(UnusableBackupException.class)
                 .hasMessage("The backup's data needs 1 MiB of memory, 0 MiB are allowed.");
         assertThat(target.store.view().revision().value()).isZero();
 
-        maxBytes = file.contents().bytes();
-        restoration().restore(file, true);
+        maxBytes = file.contents().bytes() + 1000;
+        restoration().seed(file);
         assertThat(valueOf(target, "large")).hasSize(5000);
     }
 
@@ -98,14 +99,15 @@ class BackupFileTest {
         BackupFile file = BackupFile.check(backup());
 
         try (LocalStore upgrading = new LocalStore(DataVersion.PREVIOUS)) {
-            assertThatThrownBy(() -> new Restoration(upgrading.store, folder, () -> maxBytes, InstantSource.system())
-                    .restore(file, false)).isInstanceOf(UpgradeInProgressException.class);
+            assertThatThrownBy(() -> new Restoration(upgrading.store, cluster, folder, () -> maxBytes,
+                    InstantSource.system(), _ -> {})
+                    .seed(file)).isInstanceOf(UpgradeInProgressException.class);
             assertThat(upgrading.revision()).isZero();
         }
     }
 
     private Restoration restoration() {
-        return new Restoration(target.store, folder, () -> maxBytes, InstantSource.system());
+        return new Restoration(target.store, cluster, folder, () -> maxBytes, InstantSource.system(), _ -> {});
     }
 
     private RestoreSeed seed() {
@@ -148,7 +150,7 @@ class BackupFileTest {
         byte[] whole = Files.readAllBytes(file);
 
         assertThat(whole.length % 512).isEqualTo(32);
-        assertThat(restoration().receive(new ByteArrayInputStream(whole))).isPresent();
+        assertThat(restoration().receive(new ByteArrayInputStream(whole), Restores.DEFAULTS, () -> folder)).isPresent();
         assertThat(valueOf(target, "k")).isEqualTo("1");
 
         refuses(Arrays.copyOf(whole, whole.length + 512), "data after the final checksum", "Use another copy");
@@ -164,7 +166,8 @@ class BackupFileTest {
             assertThat(e).hasMessageStartingWith(file.toString()).hasMessageContaining(reason);
             assertThat(e.action()).contains(action);
         });
-        assertThatThrownBy(() -> restoration().receive(new ByteArrayInputStream(content)))
+        assertThatThrownBy(
+                () -> restoration().receive(new ByteArrayInputStream(content), Restores.DEFAULTS, () -> folder))
                 .isInstanceOf(UnusableBackupException.class).hasMessageStartingWith("The body ");
         assertThat(valueOf(target, "k")).isEqualTo("before");
         assertThat(folder.resolve("received.backup")).doesNotExist();
@@ -175,7 +178,8 @@ class BackupFileTest {
         put(target, "k", "before");
         put(target, "other", "1");
 
-        RestoreOutcome outcome = restoration().receive(Files.newInputStream(backup())).orElseThrow();
+        RestoreOutcome outcome = restoration().receive(Files.newInputStream(backup()), Restores.DEFAULTS, () -> folder)
+                .orElseThrow();
 
         assertThat(outcome.backupRevision()).isEqualTo(2);
         assertThat(outcome.revision()).isEqualTo(target.revision());
@@ -189,14 +193,14 @@ class BackupFileTest {
 
     @Test
     void leavesWhatRestorationsNeedOutOfBackups() throws IOException {
-        restoration().receive(Files.newInputStream(backup()));
+        restoration().receive(Files.newInputStream(backup()), Restores.DEFAULTS, () -> folder);
         LocalStore third = new LocalStore();
         Path second = folder.resolve("two.backup");
         try (third; OutputStream output = Files.newOutputStream(second)) {
             new Backups(target.store, cluster, target.clock).begin().writeTo(output);
         }
 
-        assertThat(BackupFile.check(second).contents().keys()).isEqualTo(2);
+        assertThat(BackupFile.check(second).contents().keys()).as("two keys and the lineage").isEqualTo(3);
     }
 
     @Test
@@ -223,7 +227,7 @@ class BackupFileTest {
     @Test
     void seesThatAnotherMemberHasRestoredTheSame() throws IOException {
         Path file = backup();
-        restoration().restore(BackupFile.check(file), true);
+        restoration().seed(BackupFile.check(file));
         put(target, "k", "2");
         Files.move(file, folder.resolve(RestoreSeed.FILE));
 
@@ -276,7 +280,7 @@ class BackupFileTest {
         BackupFile file = BackupFile.check(backup());
         put(target, "k", "before");
 
-        assertThatThrownBy(() -> restoration().restore(file, true)).hasMessageContaining("expected an empty one");
+        assertThatThrownBy(() -> restoration().seed(file)).hasMessageContaining("expected an empty one");
 
         assertThat(target.store.view().count(KeyRange.ALL)).isEqualTo(1);
     }

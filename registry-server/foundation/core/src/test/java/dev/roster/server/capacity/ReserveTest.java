@@ -8,6 +8,7 @@ import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -114,33 +115,35 @@ class ReserveTest {
     void oneCallerCannotUseUpTheRoomForIncidents() {
         fill();
 
-        int rollbacks = untilRefused("ann", "config.rollback", n -> put("config/version/prod/a/" + n, LARGE));
-        int signIns = as("ann", "token.issue", () -> untilRefused(n -> put("security/token/" + n, SMALL)));
+        int rollbacks = untilRefused("ann", WritePriority.INCIDENT, n -> put("config/version/prod/a/" + n, LARGE));
+        int signIns = as("ann", WritePriority.ACCESS, () -> untilRefused(n -> put("security/token/" + n, SMALL)));
 
         assertThat(rollbacks).isBetween(3, 4);
         assertThat(signIns).isBetween(30, 40);
-        as("bob", "flag.switch", () -> commit(put("config/version/prod/roster.flags.a/2", SMALL)));
-        as("bob", "config.undo", () -> AuditContext.outside(() -> commit(put("config/version/prod/b/2", LARGE))));
+        as("bob", WritePriority.KILL_SWITCH, () -> commit(put("config/version/prod/roster.flags.a/2", SMALL)));
+        as("bob", WritePriority.INCIDENT,
+                () -> AuditContext.outside(() -> commit(put("config/version/prod/b/2", LARGE))));
         commit(put("config/version/prod/c/1", SMALL));
 
         commit(new DeleteKeys(KeyRange.prefix("security/token/")));
-        as("ann", "token.issue", () -> commit(put("security/token/next", SMALL)));
+        as("ann", WritePriority.ACCESS, () -> commit(put("security/token/next", SMALL)));
     }
 
     @Test
     void rollbacksLeaveTheirCallerTheKillSwitchAndTheWayOut() {
         fill();
         for (String user : List.of("ann", "bob", "eve", "joe", "kim", "lee", "max")) {
-            untilRefused(user, "config.rollback", n -> put("config/version/prod/" + user + "/" + n, 20_000));
+            untilRefused(user, WritePriority.INCIDENT, n -> put("config/version/prod/" + user + "/" + n, 20_000));
         }
-        assertThat(untilRefused("ann", "config.rollback", n -> put("config/version/prod/b/" + n, 3000)))
+        assertThat(untilRefused("ann", WritePriority.INCIDENT, n -> put("config/version/prod/b/" + n, 3000)))
                 .isLessThan(100);
 
-        assertThat(untilRefused("ann", "flag.switch", n -> put("config/version/prod/roster.flags.a/" + n, 30_000)))
+        assertThat(untilRefused("ann", WritePriority.KILL_SWITCH,
+                n -> put("config/version/prod/roster.flags.a/" + n, 30_000)))
                 .isBetween(10, 20);
-        as("bob", "flag.switch", () -> commit(put("config/version/prod/roster.flags.b/2", 30_000)));
-        as("ann", "console-session.open", () -> commit(put("security/token/next", SMALL)));
-        as("ann", "config.set-history-policy", () -> commit(put("config/policy/staging", SMALL)));
+        as("bob", WritePriority.KILL_SWITCH, () -> commit(put("config/version/prod/roster.flags.b/2", 30_000)));
+        as("ann", WritePriority.ACCESS, () -> commit(put("security/token/next", SMALL)));
+        as("ann", WritePriority.MAKING_ROOM, () -> commit(put("config/policy/staging", SMALL)));
         commit(put("registry/prod/orders!new", SMALL));
     }
 
@@ -150,7 +153,7 @@ class ReserveTest {
         untilRefused(n -> put("registry/n" + n + "/s!i", 15_000));
 
         assertThatThrownBy(() -> commit(put("registry/prod/orders!new", 15_000))).hasMessageContaining("used up");
-        as("bob", "flag.switch", () -> commit(put("config/version/prod/roster.flags.a/2", 15_000)));
+        as("bob", WritePriority.KILL_SWITCH, () -> commit(put("config/version/prod/roster.flags.a/2", 15_000)));
         assertThat(size()).isLessThan(LIMIT + LIMIT / 16);
     }
 
@@ -214,9 +217,9 @@ class ReserveTest {
         }
 
         for (int bytes : List.of(6000, 0)) {
-            as("batch", "key.put",
+            as("batch", WritePriority.ORDINARY,
                     () -> untilRefused(n -> put("kv/prod/consul/config/batch/" + bytes + "-" + n, bytes)));
-            as("batch", "key.put",
+            as("batch", WritePriority.ORDINARY,
                     () -> untilRefused(n -> put("kv/prod/consul/run" + bytes + "-" + n + "/state", bytes)));
         }
         diskLeft = onDisk ? OptionalLong.of(5L << 20) : diskLeft;
@@ -226,7 +229,7 @@ class ReserveTest {
         AuditContext.onBehalfOf(other,
                 () -> commit(put("kv/prod/keys!lease/1", 100), put("kv/prod/consul/config/orders/a", 100)));
         Caller batch = new Caller("batch", Role.APPLICATION, Caller.Means.TOKEN, "127.0.0.1", null);
-        AuditContext.asStep(batch, "zookeeper.connect", () -> commit(put("kv/prod/zookeeper!lease/1", 100)));
+        AuditContext.asStep(batch, WritePriority.INCIDENT, () -> commit(put("kv/prod/zookeeper!lease/1", 100)));
     }
 
     @Test
@@ -245,10 +248,11 @@ class ReserveTest {
             return members.get(n).commit(List.of(), operations, (_, _) -> {}).succeeded();
         };
 
-        assertThat(as("ann", "config.undo", () -> undo.apply(0))).isTrue();
+        assertThat(as("ann", WritePriority.INCIDENT, () -> undo.apply(0))).isTrue();
 
-        assertThatThrownBy(() -> as("ann", "config.undo", () -> undo.apply(1))).hasMessageContaining("ann has used up");
-        assertThat(as("bob", "config.undo", () -> undo.apply(2))).isTrue();
+        assertThatThrownBy(() -> as("ann", WritePriority.INCIDENT, () -> undo.apply(1)))
+                .hasMessageContaining("ann has used up");
+        assertThat(as("bob", WritePriority.INCIDENT, () -> undo.apply(2))).isTrue();
     }
 
     @Test
@@ -257,7 +261,7 @@ class ReserveTest {
         census.look();
         Supplier<Boolean> write = () -> commit(put("config/version/prod/a/1", LARGE));
 
-        assertThatThrownBy(() -> as("ann", "config.publish", write))
+        assertThatThrownBy(() -> as("ann", WritePriority.ORDINARY, write))
                 .hasMessageMatching(".*largest user is namespace staging \\(9\\d %\\), with item fill .*");
         assertThatThrownBy(() -> AuditContext
                 .during(new AuditContext.Act(Callers.of(Role.NONE), "config.publish", Map.of(), null), write))
@@ -294,12 +298,12 @@ class ReserveTest {
         assertThat(untilRefused(_ -> new Txn(List.of(shared), List.of(put("registry/staging/batch!i", 0)), List.of())))
                 .isPositive();
         assertThat(untilRefused(_ -> new DeleteKeys(Key.of("kv/staging/keys/a/none")))).isPositive();
-        assertThat(as("ann", "config.rollback", () -> untilRefused(_ -> put("config/version/prod/a/1", 1 << 20))))
+        assertThat(as("ann", WritePriority.INCIDENT, () -> untilRefused(_ -> put("config/version/prod/a/1", 1 << 20))))
                 .isBetween(3, 5);
 
         commit(new Txn(List.of(shared), List.of(put("registry/staging/orders!new", SMALL)), List.of()));
-        as("ann", "flag.switch", () -> commit(put("config/version/prod/roster.flags.a/2", SMALL)));
-        as("bob", "config.rollback", () -> commit(put("config/version/prod/a/2", 1 << 20)));
+        as("ann", WritePriority.KILL_SWITCH, () -> commit(put("config/version/prod/roster.flags.a/2", SMALL)));
+        as("bob", WritePriority.INCIDENT, () -> commit(put("config/version/prod/a/2", 1 << 20)));
 
         diskLeft = OptionalLong.empty();
         commit(put("registry/staging/batch!i", LARGE));
@@ -310,13 +314,15 @@ class ReserveTest {
         diskLeft = OptionalLong.of(3L << 20);
 
         assertThat(isAccepted(put("registry/prod/orders!new", SMALL))).isFalse();
-        assertThat(as("ann", "config.rollback", () -> isAccepted(put("config/version/prod/a/1", LARGE)))).isFalse();
-        as("ann", "flag.switch", () -> commit(put("config/version/prod/roster.flags.a/2", SMALL)));
+        assertThat(as("ann", WritePriority.INCIDENT, () -> isAccepted(put("config/version/prod/a/1", LARGE))))
+                .isFalse();
+        as("ann", WritePriority.KILL_SWITCH, () -> commit(put("config/version/prod/roster.flags.a/2", SMALL)));
         commit(put("audit/pending/1", SMALL));
     }
 
-    private int untilRefused(String user, String action, IntFunction<Operation> write) {
-        return (int) IntStream.range(0, 100).takeWhile(n -> as(user, action, () -> isAccepted(write.apply(n)))).count();
+    private int untilRefused(String user, WritePriority priority, IntFunction<Operation> write) {
+        return (int) IntStream.range(0, 100).takeWhile(n -> as(user, priority, () -> isAccepted(write.apply(n))))
+                .count();
     }
 
     private boolean isAccepted(Operation... operations) {
@@ -353,8 +359,8 @@ class ReserveTest {
         return new PutKey(Key.of(key), Value.of(new byte[bytes]));
     }
 
-    private static <T> T as(String user, String action, Supplier<T> step) {
+    private static <T> T as(String user, WritePriority priority, Supplier<T> step) {
         Caller caller = new Caller(user, Role.ADMIN, Caller.Means.TOKEN, "127.0.0.1", null);
-        return AuditContext.during(new AuditContext.Act(caller, action, Map.of(), null), step);
+        return AuditContext.during(new AuditContext.Act(caller, "test", Map.of(), null).prioritize(priority), step);
     }
 }

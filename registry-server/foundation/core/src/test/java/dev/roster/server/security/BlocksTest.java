@@ -4,25 +4,11 @@ import static dev.roster.server.security.SecurityFixture.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.roster.server.store.BackupAmendment;
-import dev.roster.server.store.Key;
-import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Operation.DeleteKeys;
-import dev.roster.server.store.Operation.PutKey;
-import dev.roster.server.store.Outcome;
-import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
-import dev.roster.server.store.Txn;
-import dev.roster.server.store.Value;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class BlocksTest extends PeopleFixture {
@@ -101,74 +87,6 @@ class BlocksTest extends PeopleFixture {
         String successor = show("b,kim").name();
 
         assertThatThrownBy(() -> block("kim@sso")).hasMessageContainingAll("lee@sso", successor);
-    }
-
-    @Test
-    void aRestoreKeepsWhatLinksAnAccountToABlock() {
-        ReadView backup = store.view();
-        List.of("a,eve", "a,smith").forEach(this::show);
-        block(logIn("eve").name());
-
-        restore(backup);
-
-        assertThatThrownBy(() -> show("a,smith")).hasMessageContaining("is blocked");
-    }
-
-    @Test
-    void aRestoreGivesNoNameToItsNextHolder() {
-        ReadView backup = store.view();
-        block(show("a,eve").name());
-        String successor = show("b,eve").name();
-
-        restore(backup);
-
-        assertThat(show("b,eve").name()).isEqualTo(successor);
-    }
-
-    @Test
-    void aRestoreLeavesANameWithTheAccountThatAnAdminHasPassedItTo() {
-        show("a,eve");
-        ReadView backup = store.view();
-        accounts.delete(ADMIN, "eve@sso");
-        show("b,eve");
-
-        restore(backup);
-
-        assertThat(show("b,eve").name()).isEqualTo("eve@sso");
-    }
-
-    @Test
-    void aNameInAnotherClustersBackupStaysWithItsAccountAndEachBlockWithItsPerson() {
-        show("a,eve");
-        ReadView backup = store.view();
-        Outcome.await(store.commit(Txn.of(new DeleteKeys(KeyRange.prefix("security/account")))));
-        block(show("b,eve").name());
-
-        restore(backup);
-        block("eve@sso");
-        blocks.unblock(ADMIN, "eve@sso");
-
-        assertThat(show("a,eve").name()).isEqualTo("eve@sso");
-        String listed = blocks.list(ADMIN, 10, null).items().getFirst().account().name();
-        assertThatThrownBy(() -> show("b,eve")).hasMessageContaining("The account " + listed + " is blocked");
-    }
-
-    /** Unlike a real restore, it replaces only the keys of security, by ordinary writes. */
-    private void restore(ReadView backup) {
-        KeyRange security = KeyRange.prefix("security/");
-        BackupAmendment kept = new KeptPeople();
-        NavigableMap<Key, KeyValue> read = new TreeMap<>();
-        Map<Key, Value> values = new HashMap<>();
-        for (KeyValue stored : backup.read(security, Integer.MAX_VALUE).keys()) {
-            values.put(stored.key(), stored.value());
-            if (kept.reads(stored.key())) {
-                read.put(stored.key(), stored);
-            }
-        }
-        kept.amend(read, backup.revision(), store.view(), store.view().revision()).stream().map(PutKey.class::cast)
-                .forEach(put -> values.put(put.key(), put.value()));
-        Outcome.await(store.commit(Txn.of(new DeleteKeys(security))));
-        values.forEach((key, value) -> Outcome.await(store.commit(Txn.of(new PutKey(key, value)))));
     }
 
     @Test

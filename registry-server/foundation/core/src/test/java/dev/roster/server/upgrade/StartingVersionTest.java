@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.Backups;
 import dev.roster.server.backup.schedule.Disk;
+import dev.roster.server.backup.schedule.LocalBackups;
 import dev.roster.server.backup.schedule.StagingDirectory;
-import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.ForwardingStore;
@@ -40,8 +41,8 @@ class StartingVersionTest {
     private boolean reachBeside(DataVersion otherMember) {
         ClusterView cluster = () -> new ClusterState(null, "a", "a", 1, 0, List.of(),
                 local.store.dataVersion().number(), true);
-        UpgradeBackup backup = new UpgradeBackup(new Backups(local.store, cluster, local.clock),
-                new StagingDirectory(data, Disk.UNGUARDED, null), () -> 1, data);
+        UpgradeBackup backup = new UpgradeBackup(new LocalBackups(new Backups(local.store, cluster, local.clock),
+                new StagingDirectory(data, Disk.UNGUARDED, null), () -> 1, data));
         return new StartingVersion(new ForwardingStore(local.store) {
             @Override
             public CompletableFuture<Void> agreeOn(DataVersion version, boolean withoutSilent) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.Backups;
 import dev.roster.server.backup.schedule.Disk;
+import dev.roster.server.backup.schedule.LocalBackups;
 import dev.roster.server.backup.schedule.StagingDirectory;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
@@ -57,7 +58,9 @@ class UpgradeFinalizerTest {
                 local.store.dataVersion().number(), true);
         StagingDirectory staging = new StagingDirectory(data, (folder, bytes) -> disk.requireRoom(folder, bytes), null);
         finalizer = new UpgradeFinalizer(local.store, cluster,
-                new UpgradeBackup(new Backups(local.store, cluster, local.clock), staging, () -> 1, data), audit, DELAY,
+                new UpgradeBackup(
+                        new LocalBackups(new Backups(local.store, cluster, local.clock), staging, () -> 1, data)),
+                audit, DELAY,
                 () -> rollingBack,
                 local.clock);
         Outcome.await(local.store.commit(Txn.of(new PutKey(Key.of("k"), Value.EMPTY))));

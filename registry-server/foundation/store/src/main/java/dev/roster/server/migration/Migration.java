@@ -4,10 +4,10 @@ import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
@@ -41,7 +41,7 @@ record Migration(String prefix, String partPrefix, int format,
     /** Returns the transaction that converts a record, unless it has been written or restored meanwhile. */
     Txn transaction(ReadView view, KeyValue stored) {
         return Txn.when(
-                List.of(Compare.modifiedAt(stored.key(), stored.modified()), RestoreMark.read(view).unchanged()),
+                List.of(Compare.modifiedAt(stored.key(), stored.modified()), Numbers.unchanged(view)),
                 new PutKey(stored.key(), convert(view, stored)).withoutPrevious(),
                 new DeleteKeys(partOf(stored)).withoutPrevious());
     }

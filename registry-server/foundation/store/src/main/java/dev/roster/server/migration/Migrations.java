@@ -4,10 +4,10 @@ import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
@@ -62,7 +62,7 @@ public final class Migrations {
             // Those of records that were replaced or deleted before their turn. A restore may bring needed ones.
             KeyRange parts = KeyRange.prefix(migration.partPrefix());
             if (!damaged && store.view().count(parts) > 0) {
-                Outcome.await(store.commit(Txn.when(List.of(RestoreMark.read(view).unchanged()),
+                Outcome.await(store.commit(Txn.when(List.of(Numbers.unchanged(view)),
                         new DeleteKeys(parts).withoutPrevious())));
             }
         }

@@ -1,10 +1,7 @@
 package dev.roster.server.store;
 
 import dev.roster.server.store.BackupReader.BackupHeader;
-import dev.roster.server.store.Operation.PutKey;
-import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
-import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,10 +10,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Writes the state at one revision: a header, the leases by id, the keys in order, the count of both, and a seal (the
@@ -35,9 +30,6 @@ public final class BackupWriter {
     static final int KEY = 3;
     static final int END = 4;
 
-    /** Keys per read: needs little memory, yet amortizes the search for the first key. */
-    private static final int READ_TOGETHER = 1000;
-
     private BackupWriter() {}
 
     /**
@@ -52,6 +44,17 @@ public final class BackupWriter {
      */
     public static long write(DataOutput output, BackupHeader header, DataVersion dataVersion, ReadView view,
             Collection<Lease> leases, Key except) throws IOException {
+        return write(output, header, dataVersion, leases, keys -> view.scan(KeyRange.ALL, key -> {
+            if (!key.key().startsWith(except)) {
+                keys.accept(key);
+            }
+            return true;
+        }));
+    }
+
+    /** Writes a backup of the keys that a source passes on, in key order. */
+    public static long write(DataOutput output, BackupHeader header, DataVersion dataVersion, Collection<Lease> leases,
+            Consumer<Consumer<KeyValue>> source) throws IOException {
         ChunkWriter chunks = begin(output, header, dataVersion);
         List<Lease> ordered = leases.stream().sorted(Comparator.comparingLong(lease -> lease.id().value())).toList();
         Set<LeaseId> known = new HashSet<>();
@@ -60,115 +63,19 @@ public final class BackupWriter {
             known.add(lease.id());
             writeLease(chunks, lease.id(), lease.ttl());
         }
-        long keys = 0;
-        KeyRange rest = KeyRange.ALL;
-        boolean more = true;
-        while (more) {
-            KeysRead read = view.read(rest, READ_TOGETHER);
-            for (KeyValue key : read.keys()) {
-                if (known.contains(key.lease()) && !key.key().startsWith(except)) {
-                    writeKey(chunks, key);
-                    keys++;
-                }
-            }
-            more = read.more();
-            rest = more ? KeyRange.ALL.after(read.keys().getLast().key()) : rest;
-        }
-        end(output, chunks, ordered.size(), keys);
-        return keys;
-    }
-
-    /**
-     * Copies a backup with known contents as if some keys had been written or removed at a later revision.
-     *
-     * @param values a put without a lease keeps the one that its key has in the backup
-     * @param leases those that the puts name
-     */
-    public static void copy(DataInput input, BackupReader.Contents contents, Map<Key, PutKey> values,
-            Collection<Lease> leases, Set<Key> removed,
-            Revision revision, DataOutput output) throws IOException {
-        ChunkWriter chunks = begin(output,
-                new BackupHeader(contents.header().origin(), revision, contents.header().time()),
-                contents.dataVersion());
-        Copier copier = new Copier(chunks, values, leases, removed, revision);
+        long[] keys = {0};
         try {
-            BackupReader.read(input::readFully, copier);
+            source.accept(key -> {
+                if (known.contains(key.lease())) {
+                    writeKey(chunks, key);
+                    keys[0]++;
+                }
+            });
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        copier.add(copier.values);
-        end(output, chunks, copier.writtenLeases, contents.keys() + copier.added);
-    }
-
-    private static final class Copier implements BackupReader.Sink {
-
-        private final ChunkWriter chunks;
-        private final Revision revision;
-
-        /** Those that are not written yet. */
-        private final NavigableMap<Key, PutKey> values;
-        private final NavigableMap<Long, Duration> leases = new TreeMap<>();
-        private final Set<Key> removed;
-        private long writtenLeases;
-
-        /** Negative if more keys were removed. */
-        private long added;
-
-        Copier(ChunkWriter chunks, Map<Key, PutKey> values, Collection<Lease> leases, Set<Key> removed,
-                Revision revision) {
-            this.removed = removed;
-            this.chunks = chunks;
-            this.values = new TreeMap<>(values);
-            this.revision = revision;
-            leases.forEach(lease -> this.leases.put(lease.id().value(), lease.ttl()));
-        }
-
-        /** Writes keys that the backup lacks, and removes them from the map. */
-        void add(Map<Key, PutKey> missing) throws IOException {
-            writeLeases(leases);
-            for (Map.Entry<Key, PutKey> key : missing.entrySet()) {
-                writeKey(chunks, new KeyValue(key.getKey(), key.getValue().value(), revision, revision, 1,
-                        key.getValue().lease()));
-                added++;
-            }
-            missing.clear();
-        }
-
-        private void writeLeases(Map<Long, Duration> next) throws IOException {
-            for (Map.Entry<Long, Duration> lease : next.entrySet()) {
-                writeLease(chunks, new LeaseId(lease.getKey()), lease.getValue());
-                writtenLeases++;
-            }
-            next.clear();
-        }
-
-        @Override
-        public void lease(LeaseId id, Duration ttl) {
-            leases.putIfAbsent(id.value(), ttl);
-            try {
-                writeLeases(leases.headMap(id.value(), true));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        @Override
-        public void key(KeyValue key) {
-            if (removed.contains(key.key())) {
-                added--;
-                return;
-            }
-            PutKey put = values.remove(key.key());
-            try {
-                add(values.headMap(key.key()));
-                writeKey(chunks, put == null
-                        ? key
-                        : new KeyValue(key.key(), put.value(), key.created(), revision, key.version() + 1,
-                                put.lease().isNone() ? key.lease() : put.lease()));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        end(output, chunks, ordered.size(), keys[0]);
+        return keys[0];
     }
 
     private static ChunkWriter begin(DataOutput output, BackupHeader header, DataVersion dataVersion)
@@ -189,8 +96,12 @@ public final class BackupWriter {
         chunks.record(out -> out.octet(LEASE).fixed(id.value()).duration(ttl));
     }
 
-    private static void writeKey(ChunkWriter chunks, KeyValue key) throws IOException {
-        chunks.record(out -> out.octet(KEY).key(key.key()).value(key.value()).number(key.created().value())
-                .number(key.modified().value()).number(key.version()).fixed(key.lease().value()));
+    private static void writeKey(ChunkWriter chunks, KeyValue key) {
+        try {
+            chunks.record(out -> out.octet(KEY).key(key.key()).value(key.value()).number(key.created().value())
+                    .number(key.modified().value()).number(key.version()).fixed(key.lease().value()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -116,9 +116,19 @@ public sealed interface Command
      * @param parts key prefix of the parts, which are deleted
      * @param ontoEmpty whether to reject the command if there are other keys, or leases
      * @param mark a key without a lease that is written with the restore, to record what was restored
+     * @param kept ranges whose present keys stay, with their leases, unless the backup has the same key
+     * @param conditions unless they hold, the command is rejected with the field {@code conditions}
      */
-    record Restore(Key parts, boolean ontoEmpty, PutKey mark) implements Command {
+    record Restore(Key parts, boolean ontoEmpty, PutKey mark, List<KeyRange> kept,
+            List<Compare> conditions) implements Command {
+        /** Creates a restore that keeps nothing. */
+        public Restore(Key parts, boolean ontoEmpty, PutKey mark) {
+            this(parts, ontoEmpty, mark, List.of(), List.of());
+        }
+
         public Restore {
+            kept = List.copyOf(kept);
+            conditions = List.copyOf(conditions);
             if (!mark.lease().isNone()) {
                 throw new InvalidCommandException("mark", mark.lease(), "no lease");
             }

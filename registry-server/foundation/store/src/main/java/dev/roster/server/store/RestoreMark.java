@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param backup the id of the backup; empty if there was no restore
  * @param revision the store revision of the restore
  * @param at when it happened; the epoch if that is not known
- * @param versionFloor a number above all item versions and change set numbers that the restore may have lost; 0 if not known
+ * @param versionFloor a number above all {@link Numbers} that the restore may have lost; 0 if not known
  */
 public record RestoreMark(String backup, long revision, Instant at, long versionFloor) {
 
@@ -62,15 +62,5 @@ public record RestoreMark(String backup, long revision, Instant at, long version
         }
         Matcher number = VERSION.matcher(key.utf8());
         return number.find() ? HexFormat.fromHexDigitsToLong(number.group(1)) : 0;
-    }
-
-    /** Returns whether a key has not been written since it was restored. */
-    public boolean brought(KeyValue key) {
-        return key.modified().value() < revision;
-    }
-
-    /** Returns the condition that no other restore has happened. */
-    public Compare unchanged() {
-        return revision == 0 ? Compare.absent(KEY) : Compare.modifiedAt(KEY, new Revision(revision));
     }
 }

@@ -84,6 +84,9 @@ public interface Store {
     /** Replaces the entire state with a backup whose parts are already staged. */
     CompletableFuture<Restored> restore(Restore command);
 
+    /** Returns an empty state at a revision, apart from this store. */
+    StateDraft draft(Revision revision);
+
     /**
      * Gives leases a full time to live again. Completed once the leader has noted it.
      *

@@ -14,11 +14,14 @@ import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.Emergency;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
+import dev.roster.server.history.Decision;
+import dev.roster.server.history.DecisionHistory;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.registry.CanaryShareEntry;
 import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.rollout.routing.CanaryKeys;
 import dev.roster.server.rollout.routing.RoutingItems;
 import dev.roster.server.rollout.routing.RoutingReports;
@@ -27,19 +30,20 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the progress of canaries. Thread-safe; blocks on the store and on other members. */
@@ -108,6 +112,9 @@ public final class Canaries {
             throw new InvalidArgumentException("version", null, "the version of the canary");
         }
         AuditContext.rename("canary." + action.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        if (action == CanaryAction.ROLL_BACK || action == CanaryAction.PAUSE) {
+            AuditContext.handlesIncident();
+        }
         return OptimisticChange.byThePresent(store, view -> {
             if ((action == CanaryAction.PROMOTE || action == CanaryAction.ADVANCE)
                     && NamespaceRules.read(view, service.namespace()).reviewRequired()) {
@@ -123,7 +130,15 @@ public final class Canaries {
             List<Operation> writes = new ArrayList<>(
                     List.of(CanaryPause.store(service, action == CanaryAction.PAUSE
                             || (action == CanaryAction.ADVANCE && CanaryPause.holds(view, state)))));
-            if (!next.equals(state) || CanaryPause.isRestored(view, state)) {
+            writes.addAll(decided(view, next, switch (action) {
+                case RESTART -> Decision.Kind.STARTED;
+                case ADVANCE -> Decision.Kind.ADVANCED;
+                case PAUSE -> Decision.Kind.PAUSED;
+                case RESUME -> Decision.Kind.RESUMED;
+                case PROMOTE -> Decision.Kind.PROMOTED;
+                case ROLL_BACK -> Decision.Kind.ROLLED_BACK;
+            }, caller.name(), clock.instant(), request.emergency()));
+            if (!next.equals(state)) {
                 writes.add(new Operation.PutKey(CanaryState.key(service), next.write()));
             }
             if (onCall != null) {
@@ -161,15 +176,69 @@ public final class Canaries {
     /**
      * Stores a state together with the history of versions, and the entries that callers read.
      *
-     * @param next null to remove it
+     * @param kind what has led to it
      * @param cause why the analysis rolls it back; otherwise null
      * @return false if one of them has changed since the view
      */
-    boolean replace(ReadView view, ServiceKey service, @Nullable CanaryState next, @Nullable String cause) {
-        Key key = CanaryState.key(service);
-        return commit(view, service, next, Set.of(),
-                List.of(next == null ? new Operation.DeleteKeys(key) : new Operation.PutKey(key, next.write()),
-                        RollbackCause.store(service, cause), CanaryPause.store(service, false)));
+    boolean replace(ReadView view, CanaryState next, Decision.Kind kind, @Nullable String cause) {
+        ServiceKey service = next.service();
+        List<Operation> writes = new ArrayList<>(decided(view, next, kind, Decision.AUTOMATIC, clock.instant(), cause));
+        writes.addAll(List.of(new Operation.PutKey(CanaryState.key(service), next.write()),
+                RollbackCause.store(service, cause),
+                CanaryPause.store(service, false)));
+        return commit(view, service, next, Set.of(), writes);
+    }
+
+    /** Removes the state of a service that no longer has a plan. */
+    void remove(ReadView view, ServiceKey service) {
+        commit(view, service, null, Set.of(),
+                List.of(new Operation.DeleteKeys(CanaryState.key(service)), RollbackCause.store(service, null),
+                        CanaryPause.store(service, false)));
+    }
+
+    /** Returns the state that a plan begins with: the verdict that its version has, or else the first step. */
+    static CanaryState begin(ReadView view, ServiceKey service, CanaryPlan plan, Instant now) {
+        return history(view, service).endingOf(plan.version())
+                .orElseGet(() -> CanaryState.atStep(service, plan, 1, now, null));
+    }
+
+    /** Returns the operations that bring a service's state in line with its plan, pause it if it runs, and tell its callers. */
+    public static List<Operation> hold(ReadView view, ServiceKey service, String why, Instant now) {
+        Optional<CanaryState> stored = CanaryState.find(view, service);
+        CanaryState state = RoutingItems.find(view, service).map(RoutingRules::canary)
+                .map(plan -> stored.filter(one -> one.belongsTo(plan)).orElseGet(() -> begin(view, service, plan, now)))
+                .orElse(null);
+        List<Operation> writes = new ArrayList<>();
+        boolean replaces = state != null && !stored.equals(Optional.of(state));
+        if (state != null && replaces) {
+            writes.add(new Operation.PutKey(CanaryState.key(service), state.write()));
+        }
+        if (state != null && state.isRunning() && (replaces || !CanaryPause.holds(view, state))) {
+            writes.add(CanaryPause.store(service, true));
+            writes.addAll(decided(view, state, Decision.Kind.PAUSED, Decision.AUTOMATIC, now, why));
+        }
+        return withVersions(view, service, state, Set.of(), writes, now);
+    }
+
+    /** Returns the services of a namespace that have or had a canary. */
+    public static Stream<ServiceKey> services(ReadView view, NamespaceName namespace) {
+        return Stream.concat(CanaryState.of(view, namespace).stream().map(CanaryState::service),
+                view.read(DecisionHistory.all(namespace, DecisionHistory.Type.CANARY), Integer.MAX_VALUE).keys()
+                        .stream()
+                        .map(stored -> new ServiceKey(namespace,
+                                new ServiceName(DecisionHistory.nameOf(stored.key())))))
+                .distinct();
+    }
+
+    public static DecisionHistory decisions(ServiceKey service) {
+        return new DecisionHistory(service.namespace(), DecisionHistory.Type.CANARY, service.name().value());
+    }
+
+    private static List<Operation> decided(ReadView view, CanaryState next, Decision.Kind kind, String by, Instant now,
+            @Nullable String comment) {
+        return decisions(next.service()).append(view,
+                Decision.of(view, kind, by, now, comment)
+                        .at(new Decision.Step(next.version(), next.step(), next.share().percent())));
     }
 
     /** Forgets retired versions, and writes again what was lost with the service's definition. */
@@ -183,16 +252,22 @@ public final class Canaries {
                 () -> VersionHistory.registered(view, service));
     }
 
-    private boolean commit(ReadView view, ServiceKey service, @Nullable CanaryState state, Set<String> retired,
-            List<Operation> writes) {
+    private static List<Operation> withVersions(ReadView view, ServiceKey service, @Nullable CanaryState state,
+            Set<String> retired, List<Operation> writes, Instant now) {
         VersionHistory history = history(view, service).after(state, () -> VersionHistory.registered(view, service))
                 .without(retired);
         List<Operation> operations = new ArrayList<>(writes);
         if (!history.entries().equals(VersionHistory.of(view, service).entries())) {
             operations.add(history.store(service));
         }
-        CanaryShareEntry.write(view, service, history.known(state), clock.instant()).ifPresent(operations::add);
-        List<Compare> unchanged = List.of(CanaryShareEntry.unchanged(view, service),
+        CanaryShareEntry.write(view, service, history.known(state), now).ifPresent(operations::add);
+        return operations;
+    }
+
+    private boolean commit(ReadView view, ServiceKey service, @Nullable CanaryState state, Set<String> retired,
+            List<Operation> writes) {
+        List<Operation> operations = withVersions(view, service, state, retired, writes, clock.instant());
+        List<Compare> unchanged = List.of(decisions(service).unchanged(view), CanaryShareEntry.unchanged(view, service),
                 Compare.unchanged(view, CanaryState.key(service)), Compare.unchanged(view, CanaryKeys.history(service)),
                 Compare.unchanged(view, CanaryPause.key(service)));
         return operations.isEmpty()

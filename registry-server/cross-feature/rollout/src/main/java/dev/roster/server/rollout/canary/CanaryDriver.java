@@ -6,6 +6,7 @@ import dev.roster.routing.RoutingRules;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChanges;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.history.Decision.Kind;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.rollout.canary.StepJudge.Running;
@@ -15,6 +16,7 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
@@ -57,14 +59,10 @@ public final class CanaryDriver {
     private final Stalls stalls;
     private final InstantSource clock;
     private final AuditLog audit;
-    private final Map<Transition, Counter> counters = new EnumMap<>(Transition.class);
+    private final Map<Kind, Counter> counters = new EnumMap<>(Kind.class);
     private final Set<ServiceKey> failing = new HashSet<>();
     private final RetiredVersions retired = new RetiredVersions();
     private Map<ServiceKey, Parsed> items = Map.of();
-
-    private enum Transition {
-        STARTED, ADVANCED, PROMOTED, ROLLED_BACK
-    }
 
     /** A routing item at a revision. Its rules are null if it is invalid. */
     private record Parsed(long revision, @Nullable RoutingRules rules) {}
@@ -78,7 +76,7 @@ public final class CanaryDriver {
         this.stalls = stalls;
         this.clock = clock;
         this.audit = audit;
-        for (Transition transition : Transition.values()) {
+        for (Kind transition : List.of(Kind.STARTED, Kind.ADVANCED, Kind.PROMOTED, Kind.ROLLED_BACK)) {
             counters.put(transition, Counter.builder("roster.canary.transitions")
                     .description("Automatic transitions of canaries: started, advanced, promoted or rolled_back")
                     .tag("transition", transition.name().toLowerCase(Locale.ROOT)).register(meters));
@@ -137,15 +135,14 @@ public final class CanaryDriver {
         if (plan == null) {
             // Callers keep their last good rules while the item is invalid, so the state stays too.
             if (state != null && rules != null) {
-                canaries.replace(view, service, null, null);
+                canaries.remove(view, service);
             }
         } else if (state == null || !state.belongsTo(plan)) {
-            CanaryState next = Canaries.history(view, service).endingOf(plan.version())
-                    .orElseGet(() -> CanaryState.atStep(service, plan, 1, clock.instant(), null));
+            CanaryState next = Canaries.begin(view, service, plan, clock.instant());
             move(view, switch (next.phase()) {
-                case RUNNING -> Transition.STARTED;
-                case PROMOTED -> Transition.PROMOTED;
-                case ROLLED_BACK -> Transition.ROLLED_BACK;
+                case RUNNING -> Kind.STARTED;
+                case PROMOTED -> Kind.PROMOTED;
+                case ROLLED_BACK -> Kind.ROLLED_BACK;
             }, next, null);
         } else {
             return Optional.of(new Running(plan, state)).filter(_ -> state.isRunning());
@@ -157,23 +154,24 @@ public final class CanaryDriver {
         CanaryReason reason = judged.reason();
         Instant now = clock.instant();
         if (reason == CanaryReason.ERRORS || reason == CanaryReason.LATENCY) {
-            move(view, Transition.ROLLED_BACK, state.end(false, reason, judged.sample(), now, null),
+            move(view, Kind.ROLLED_BACK, state.end(false, reason, judged.sample(), now, null),
                     judged.analysis().message());
         } else if (reason != CanaryReason.PASSED || judged.analysis().waitingFor() != null) {
             stalls.offer(new Stalls.Stall(state.service().namespace(), true, state.service().name().value(),
                     state.version(), state.step(), state.revision(), judged.analysis()));
         } else if (state.step() == plan.steps().size()) {
-            move(view, Transition.PROMOTED, state.end(true, reason, judged.sample(), now, null), null);
+            move(view, Kind.PROMOTED, state.end(true, reason, judged.sample(), now, null), null);
         } else {
-            move(view, Transition.ADVANCED, CanaryState.atStep(state.service(), plan, state.step() + 1, now, null),
+            move(view, Kind.ADVANCED, CanaryState.atStep(state.service(), plan, state.step() + 1, now, null),
                     null);
         }
     }
 
-    private void move(ReadView view, Transition transition, CanaryState next, @Nullable String cause) {
+    private void move(ReadView view, Kind transition, CanaryState next, @Nullable String cause) {
         ServiceKey service = next.service();
         String action = "canary." + transition.name().toLowerCase(Locale.ROOT).replace('_', '-');
-        if (!AuditContext.asStep(SELF, action, () -> canaries.replace(view, service, next, cause))) {
+        if (!AuditContext.asStep(SELF, transition == Kind.ROLLED_BACK ? WritePriority.INCIDENT : WritePriority.ORDINARY,
+                () -> canaries.replace(view, next, transition, cause))) {
             return;
         }
         failing.remove(service);

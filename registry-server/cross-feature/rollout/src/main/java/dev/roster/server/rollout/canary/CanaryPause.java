@@ -4,7 +4,6 @@ import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.ValueWriter;
 
 /**
@@ -17,13 +16,8 @@ final class CanaryPause {
     private CanaryPause() {}
 
     static boolean holds(ReadView view, CanaryState state) {
-        return isRestored(view, state) || view.find(key(state.service()))
+        return view.find(key(state.service()))
                 .filter(stored -> stored.modified().value() >= state.revision()).isPresent();
-    }
-
-    /** A canary from a backup may have failed since, so it is paused until its state is written again. */
-    static boolean isRestored(ReadView view, CanaryState state) {
-        return state.isRunning() && state.revision() < RestoreMark.read(view).revision();
     }
 
     static Operation store(ServiceKey service, boolean paused) {

@@ -4,7 +4,6 @@ import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.Optional;
@@ -28,11 +27,7 @@ public final class RollbackCause {
     static Operation store(ServiceKey service, @Nullable String cause) {
         return cause == null
                 ? new Operation.DeleteKeys(key(service))
-                : new Operation.PutKey(key(service), write(cause));
-    }
-
-    static Value write(String cause) {
-        return new ValueWriter(FORMAT).text(cause).toValue();
+                : new Operation.PutKey(key(service), new ValueWriter(FORMAT).text(cause).toValue());
     }
 
     static Key key(ServiceKey service) {

@@ -11,6 +11,7 @@ import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergency;
+import dev.roster.server.config.FlagStops;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.ItemChange;
@@ -141,9 +142,10 @@ public final class FlagSwitch {
                         .map(pending -> stateIn(pending, request)).orElse(false);
     }
 
-    /** After a restore, the commits that wait for confirmation may enable a flag that is disabled now. */
-    private static boolean mayBeEnabledInGit(ReadView view, Request request) {
-        return GitMark.isRestored(view, request.item.namespace()) && !isOverridden(view, request);
+    /** A flag that is disabled now may have no stop, or commits that wait for confirmation may enable it. */
+    private static boolean mayComeBack(ReadView view, Request request) {
+        return !isOverridden(view, request) && (GitMark.isUnconfirmed(view, request.item.namespace())
+                || !FlagStops.of(view, request.item).inEffect().containsKey(request.flag));
     }
 
     /** Returns nothing if it has only made room for the next attempt. */
@@ -154,7 +156,7 @@ public final class FlagSwitch {
         OptionalLong gray = items.grayVersion(request.item);
         Boolean staged = gray.isEmpty() ? null : stateIn(items.getRelease(request.item, gray.getAsLong()), request);
         boolean publishes = Boolean.TRUE.equals(enabled) || isEnabledOnlyInGit(view, request)
-                || (enabled != null && mayBeEnabledInGit(view, request));
+                || (enabled != null && mayComeBack(view, request));
         if (enabled == null && staged == null && !publishes) {
             throw request.unknownFlag();
         }
@@ -198,10 +200,10 @@ public final class FlagSwitch {
             if (view.find(GitMark.of(namespace)).isEmpty()) {
                 throw new ItemContendedException(request.item);
             }
-            return new ChangePlan(request.caller.name(), List.of(change),
+            return new ChangePlan(request.caller, List.of(change),
                     List.of(Compare.exists(GitMark.of(namespace)), GitOverrides.unchanged(view, namespace)),
                     _ -> List.of(update.apply(GitOverrides.read(view, namespace)).store()))
-                    .exempt(Exemption.GIT_OVERRIDE).reviewedAfterwards(request.emergency);
+                    .exempt(Exemption.STOP).reviewedAfterwards(request.emergency);
         }));
     }
 
@@ -209,7 +211,7 @@ public final class FlagSwitch {
     private void commit(Request request, Publication text, long revision) {
         try {
             new ConfigView(store.view()).findLast(request.item).filter(last -> last.revision() == revision)
-                    .ifPresent(last -> releases.commit(_ -> ChangePlan.of(request.caller.name(),
+                    .ifPresent(last -> releases.commit(_ -> ChangePlan.of(request.caller,
                             List.of(new ItemChange.Repair(request.item, text,
                                     new Expectation.Version(last.version()))))));
         } catch (ConfigException | StoreException e) {

@@ -18,6 +18,7 @@ import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.StoreException;
 import java.util.List;
@@ -70,7 +71,8 @@ public final class AutomaticUndo {
             return new Result(false, obstacle.get());
         }
         var act = new AuditContext.Act(SELF, "config.undo", Map.of("namespace", item.namespace().value(), "item",
-                item.name().value(), "version", Long.toString(version.version())), null);
+                item.name().value(), "version", Long.toString(version.version())), null)
+                .prioritize(WritePriority.INCIDENT);
         try {
             List<String> kept = AuditContext.during(act, () -> reverter.revert(SELF, items, version.revision(),
                     "Requests failed after version " + version.version()));

@@ -15,6 +15,7 @@ import dev.roster.server.rollout.analysis.Judgement;
 import dev.roster.server.rollout.analysis.Limits;
 import dev.roster.server.rollout.analysis.ServedRequests;
 import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation;
@@ -170,7 +171,7 @@ public final class PublicationWatch {
     }
 
     private void commit(Compare unchanged, Operation operation) {
-        var _ = AuditContext.asStep(AutomaticUndo.SELF, "config.regression",
+        var _ = AuditContext.asStep(AutomaticUndo.SELF, WritePriority.INCIDENT,
                 () -> Outcome.await(store.commit(Txn.when(List.of(unchanged), operation))));
     }
 }

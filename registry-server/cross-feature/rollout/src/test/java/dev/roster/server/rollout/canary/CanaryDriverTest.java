@@ -7,18 +7,15 @@ import dev.roster.api.canary.CallSummary;
 import dev.roster.api.canary.CanaryActionRequest;
 import dev.roster.api.canary.CanaryActionRequest.CanaryAction;
 import dev.roster.api.canary.CanaryReason;
-import dev.roster.api.canary.CanaryStatus;
 import dev.roster.routing.CanaryShare;
 import dev.roster.routing.KnownVersions;
-import dev.roster.server.backup.Backups;
-import dev.roster.server.backup.Restoration;
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.history.Decision;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceDefinition;
 import dev.roster.server.registry.ServiceDefinitions;
@@ -33,10 +30,6 @@ import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueWriter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -44,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -126,39 +118,9 @@ class CanaryDriverTest extends TwoMembers {
     }
 
     @Test
-    void aRestoreKeepsARollbackWithItsCause(@TempDir Path directory) throws IOException {
-        byte[] backup = backup();
-        a.report("1", 1000, 0);
-        a.report("2", 50, 50);
-        assertThat(round(a)).isEqualTo("none");
-        CanaryStatus before = a.canaries.get(EDITOR, ORDERS);
-
-        restore(backup, directory);
-
-        assertThat(a.canaries.get(EDITOR, ORDERS)).isEqualTo(before);
-        assertThat(before.analysis()).isNotNull();
-        assertThat(round(a)).isEqualTo("none");
-        act(CanaryAction.RESTART);
-        assertThat(round(a)).isEqualTo("5% 2");
-    }
-
-    @Test
-    void aRestoreKeepsTheRollbackOfAVersionThatTheBackupDoesNotKnow(@TempDir Path directory) throws IOException {
-        publish(PLAN.replace("'2'", "'3'"));
-        byte[] backup = backup();
-        publish(PLAN);
-        act(CanaryAction.ROLL_BACK);
-
-        restore(backup, directory);
-
-        assertThat(round(a)).isEqualTo("5% 3");
-        assertThat(VersionHistory.of(local.store.view(), ORDERS).versions(VersionHistory.Standing.REJECTED))
-                .containsExactly("2");
-    }
-
-    @Test
-    void aRestoredCanaryAdvancesOnlyWhenItIsResumed(@TempDir Path directory) throws IOException {
-        restore(backup(), directory);
+    void aHeldCanaryAdvancesOnlyWhenItIsResumed() {
+        Outcome.await(local.store.commit(new Txn(List.of(),
+                Canaries.hold(local.store.view(), ORDERS, "Held", local.clock.instant()), List.of())));
         healthyCalls(a);
         local.pass(Duration.ofMinutes(1));
         healthyCalls(a);
@@ -178,7 +140,9 @@ class CanaryDriverTest extends TwoMembers {
         ReadView stale = local.store.view();
         act(CanaryAction.ROLL_BACK);
 
-        assertThat(b.canaries.replace(stale, ORDERS, CanaryState.find(stale, ORDERS).orElseThrow(), null)).isFalse();
+        assertThat(
+                b.canaries.replace(stale, CanaryState.find(stale, ORDERS).orElseThrow(), Decision.Kind.STARTED, null))
+                .isFalse();
     }
 
     @Test
@@ -233,19 +197,6 @@ class CanaryDriverTest extends TwoMembers {
                 version == 0 ? new Expectation.Absent() : new Expectation.Version(version));
         version++;
         a.driver.round();
-    }
-
-    private byte[] backup() throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        new Backups(local.store,
-                () -> new ClusterView.ClusterState(null, "a", "a", 1, local.revision(), List.of(), 1, true),
-                local.clock).begin().writeTo(bytes);
-        return bytes.toByteArray();
-    }
-
-    private void restore(byte[] backup, Path directory) throws IOException {
-        assertThat(new Restoration(local.store, directory, () -> Long.MAX_VALUE, local.clock, new KeptRollbacks())
-                .receive(new ByteArrayInputStream(backup))).isPresent();
     }
 
     private void act(CanaryAction action) {

@@ -8,6 +8,7 @@ import dev.roster.server.backup.Backups;
 import dev.roster.server.backup.KeyCounts;
 import dev.roster.server.backup.Restoration;
 import dev.roster.server.backup.Restoration.RestoreOutcome;
+import dev.roster.server.backup.schedule.LocalBackups;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -39,8 +41,10 @@ final class BackupController {
 
     private final Backups backups;
     private final Restoration restoration;
+    private final LocalBackups local;
 
-    BackupController(Backups backups, Restoration restoration) {
+    BackupController(Backups backups, Restoration restoration, LocalBackups local) {
+        this.local = local;
         this.backups = backups;
         this.restoration = restoration;
     }
@@ -63,12 +67,12 @@ final class BackupController {
         }
     }
 
-    /** Restores outside the audit context: the audit entry must be written afterwards, or the restore replaces it. */
-    private Optional<RestoreOutcome> received(InputStream backup) throws IOException {
+    /** Restores outside the audit context: the audit entry must be written afterwards, or it would report a restore that may still fail. */
+    private Optional<RestoreOutcome> received(InputStream backup, Restoration.Options options) throws IOException {
         try {
             return AuditContext.outside(() -> {
                 try {
-                    return restoration.receive(backup);
+                    return restoration.receive(backup, options, local::saveReplaced);
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -82,17 +86,24 @@ final class BackupController {
     @RequiresRole(Role.ADMIN)
     @Audited("cluster.restore")
     RestoreResult restore(@RequestParam(name = "confirm", required = false) @Nullable String confirm,
-            HttpServletRequest request, HttpServletResponse response) throws IOException {
+            @RequestParam(defaultValue = "present") String access,
+            @RequestParam(defaultValue = "false") boolean withoutMasterKey, HttpServletRequest request,
+            HttpServletResponse response) throws IOException {
         if (!CONFIRMATION.equals(confirm)) {
             throw new ProblemException(
                     ProblemReport.invalidArgument("confirm", confirm == null ? "absent" : confirm, CONFIRMATION));
         }
+        if (!Set.of("present", "backup").contains(access)) {
+            throw ProblemException.invalidArgument("access", access, "present or backup");
+        }
+        AuditContext.addToTarget("access", access);
         try {
-            RestoreOutcome outcome = received(request.getInputStream())
+            RestoreOutcome outcome = received(request.getInputStream(),
+                    new Restoration.Options(access.equals("backup"), withoutMasterKey))
                     .orElseThrow(BackupController::busy);
             RevisionHeader.set(response, outcome.revision());
             return new RestoreResult(outcome.origin(), outcome.backupRevision(), outcome.backupTime(),
-                    outcome.revision());
+                    outcome.revision(), outcome.own(), outcome.saved().toAbsolutePath().toString());
         } catch (UnusableBackupException e) {
             throw unusable(e);
         }
@@ -106,7 +117,7 @@ final class BackupController {
             Restoration.Inspection found = restoration.inspect(request.getInputStream(), caller.name())
                     .orElseThrow(BackupController::busy);
             return new BackupContents(found.origin(), found.revision(), found.time(), inventory(found.inBackup()),
-                    inventory(found.inCluster()), found.inBackup().hasUser());
+                    inventory(found.inCluster()), found.inBackup().hasUser(), found.own(), found.missingMasterKeys());
         } catch (UnusableBackupException e) {
             throw unusable(e);
         }
@@ -118,7 +129,7 @@ final class BackupController {
 
     private static ProblemException busy() {
         return new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
-                "Another restore is in progress on this member, or a backup is being inspected"));
+                "Another restore or inspection is in progress on this member, or change sets, flags or rollouts keep changing. Nothing was restored"));
     }
 
     private static ProblemException unusable(UnusableBackupException e) {

@@ -4,6 +4,7 @@ import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.MemberUsage;
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.cluster.ClusterClock;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.UsageSurvey;
@@ -27,8 +28,10 @@ final class ClusterController {
     private final ClusterView cluster;
     private final UsageSurvey survey;
     private final UpgradeFinalizer finalizer;
+    private final ClusterClock clock;
 
-    ClusterController(ClusterView cluster, UsageSurvey survey, UpgradeFinalizer finalizer) {
+    ClusterController(ClusterView cluster, UsageSurvey survey, UpgradeFinalizer finalizer, ClusterClock clock) {
+        this.clock = clock;
         this.cluster = cluster;
         this.survey = survey;
         this.finalizer = finalizer;
@@ -43,7 +46,8 @@ final class ClusterController {
                 state.members().stream()
                         .map(member -> new ClusterStatus.Member(member.id(), member.address(), member.voter(),
                                 member.reachable(), member.version(), member.dataVersion(), member.stalled(),
-                                member.replica(), member.divergence()))
+                                member.replica(), member.divergence(),
+                                clock.errorOf(member.id()).map(Duration::toSeconds).orElse(null)))
                         .toList(),
                 state.dataVersion(), state.caughtUp() ? state.isFinalized() : null, state.disagreement(),
                 finalizer.due().orElse(null));

@@ -70,8 +70,9 @@ final class ChangeSetActionController {
             case PUBLISH -> publisher.publish(caller, key, seen, items(request.items()), request.emergency());
             case SCHEDULE -> publisher.schedule(caller, key, seen, time(request.publishAt()));
             case ABANDON -> reviews.abandon(caller, key, seen);
+            case COMMENT -> reviews.comment(caller, key, request.comment());
             case null -> throw ProblemException.invalidArgument("action", null,
-                    "one of request_review, approve, reject, reopen, publish, schedule, abandon");
+                    "one of request_review, approve, reject, reopen, publish, schedule, abandon, comment");
         };
     }
 

@@ -89,7 +89,9 @@ final class ChangeSetController {
             ReadOptions options) {
         ChangeSetKey key = key(namespace, changeSet);
         long revision = fence.await(options.linearizable(), options.minRevision());
-        return answer(HttpStatus.OK, revision, sets.get(caller, key));
+        var set = sets.get(caller, key);
+        return ResponseEntity.ok().headers(answer(HttpStatus.OK, revision, set).getHeaders())
+                .body(ChangeSetRecords.set(set, sets.history(set)));
     }
 
     static ChangeSetKey key(String namespace, long id) {

@@ -2,6 +2,7 @@ package dev.roster.server.api.config;
 
 import dev.roster.api.Page;
 import dev.roster.api.config.ConfigClient;
+import dev.roster.api.config.ConfigHint;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigSummary;
 import dev.roster.api.config.PublishRequest;
@@ -20,6 +21,7 @@ import dev.roster.server.config.Emergency;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.ItemUndo;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
@@ -30,9 +32,11 @@ import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.transfer.DocumentFile;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice.Position;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.Direct;
@@ -51,6 +55,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -114,10 +119,15 @@ final class ConfigController {
                 expected -> releases
                         .apply(caller, List.of(new ItemChange.Publish(key, publication, expected)), emergency)
                         .getFirst());
-        ResponseEntity<ConfigItem> answer = answer(published.first() ? HttpStatus.CREATED : HttpStatus.OK, caller,
-                published.release());
-        PublishedConfig body = PublishedConfig.of(Objects.requireNonNull(answer.getBody()),
+        return answer(published.first() ? HttpStatus.CREATED : HttpStatus.OK, caller, published,
                 ConfigChecks.hints(publication).stream().map(ConfigRecords::hint).toList());
+    }
+
+    private ResponseEntity<PublishedConfig> answer(HttpStatus status, Caller caller, Published published,
+            List<ConfigHint> hints) {
+        ResponseEntity<ConfigItem> answer = answer(status, caller, published.release());
+        PublishedConfig body = PublishedConfig.of(Objects.requireNonNull(answer.getBody()), hints,
+                UndoController.notes(published.kept()));
         return ResponseEntity.status(answer.getStatusCode()).headers(answer.getHeaders())
                 .body(published.release().entry().action() == ReleaseEntry.Action.STAGED ? body.asStaged() : body);
     }
@@ -145,22 +155,30 @@ final class ConfigController {
     @PostMapping(path = "/{item}/rollback", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
     @Heavy
-    @Audited("config.rollback")
-    ResponseEntity<ConfigItem> rollBack(Caller caller, @PathVariable String namespace, @PathVariable String item,
+    @Audited(value = "config.rollback", priority = WritePriority.INCIDENT)
+    ResponseEntity<PublishedConfig> rollBack(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestBody RollbackRequest request) {
         ItemKey key = key(namespace, item);
         long toVersion = PublicationReader.toVersion("", request.toVersion());
+        Function<@Nullable Long, ItemChange> change = seen -> new ItemChange.RollBack(key, seen, toVersion,
+                request.comment(),
+                new ItemUndo.Options(Boolean.TRUE.equals(request.restoreSecrets()),
+                        Boolean.TRUE.equals(request.enableFlags()), false));
+        if (Boolean.TRUE.equals(request.preview())) {
+            AuditContext.rename("config.preview-undo");
+            return answer(HttpStatus.OK, caller, VersionTag.change(ifMatch, current(caller, key),
+                    seen -> releases.previewApproved(caller, change.apply(seen))), List.of());
+        }
         Emergency emergency = Emergency.toUndo(caller, key.namespace(), List.of(key.place()), request.emergency());
-        return answer(HttpStatus.OK, caller, VersionTag.change(ifMatch, current(caller, key), seen -> releases
-                .apply(caller, List.of(new ItemChange.RollBack(key, seen, toVersion, request.comment())), emergency)
-                .getFirst().release()));
+        return answer(HttpStatus.OK, caller, VersionTag.change(ifMatch, current(caller, key),
+                seen -> releases.apply(caller, List.of(change.apply(seen)), emergency).getFirst()), List.of());
     }
 
     @PostMapping(path = "/{item}/undelete", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
     @Heavy
-    @Audited("config.undelete")
+    @Audited(value = "config.undelete", priority = WritePriority.INCIDENT)
     ResponseEntity<ConfigItem> undelete(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestBody UndeleteRequest request) {
@@ -175,7 +193,7 @@ final class ConfigController {
 
     @DeleteMapping("/{item}")
     @RequiresRole(Role.EDITOR)
-    @Audited("config.delete")
+    @Audited(value = "config.delete", priority = WritePriority.MAKING_ROOM)
     ResponseEntity<Void> delete(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch) {
         ItemKey key = key(namespace, item);

@@ -14,6 +14,7 @@ import dev.roster.server.config.ItemNotes;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.RequiresRole;
 import java.util.Map;
@@ -72,7 +73,7 @@ final class DetailsController {
 
     @PutMapping(path = "/history-policy", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.ADMIN)
-    @Audited("config.set-history-policy")
+    @Audited(value = "config.set-history-policy", priority = WritePriority.MAKING_ROOM)
     ResponseEntity<ConfigHistoryPolicy> setPolicy(Caller caller, @PathVariable String namespace,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestBody ConfigHistoryPolicyRequest request) {

@@ -18,6 +18,7 @@ import dev.roster.server.rollout.analysis.GrayAnalysis;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.ReadOptions;
@@ -111,7 +112,7 @@ final class GrayController {
     @PostMapping(path = "/{version}/actions", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
     @Heavy
-    @Audited("config.gray-release-action")
+    @Audited(value = "config.gray-release-action", priority = WritePriority.INCIDENT)
     ResponseEntity<GrayRelease> act(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @PathVariable long version,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,

@@ -10,6 +10,7 @@ import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.Emergencies.Unreviewed;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.SecretForm;
+import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
@@ -39,8 +40,11 @@ final class HistoryController {
     private final ReadFence fence;
     private final ShownReleases shown;
     private final Emergencies emergencies;
+    private final ChangeSets sets;
 
-    HistoryController(ConfigReleases releases, ReadFence fence, ShownReleases shown, Emergencies emergencies) {
+    HistoryController(ConfigReleases releases, ReadFence fence, ShownReleases shown, Emergencies emergencies,
+            ChangeSets sets) {
+        this.sets = sets;
         this.emergencies = emergencies;
         this.shown = shown;
         this.releases = releases;
@@ -62,11 +66,13 @@ final class HistoryController {
                 : emergencies
                         .between(caller, key, page.versions().getLast().version(), page.versions().getFirst().version())
                         .stream().collect(Collectors.toMap(Unreviewed::version, Function.identity()));
-        return ResponseEntity.ok()
-                .header(RevisionHeader.NAME, Long.toString(page.revision()))
+        var origins = sets.origins(caller, key.namespace());
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(page.revision()))
                 .body(new Page<>(page.revision(),
                         page.versions().stream()
-                                .map(entry -> ConfigRecords.version(entry, unreviewed.get(entry.version()))).toList(),
+                                .map(entry -> ConfigRecords.version(entry, unreviewed.get(entry.version()),
+                                        origins.apply(key.name(), entry).orElse(null)))
+                                .toList(),
                         next(page)));
     }
 

@@ -9,6 +9,7 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.RequiresRole;
@@ -49,7 +50,7 @@ final class HistoryPurgeController {
     @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.ADMIN)
     @Heavy
-    @Audited("config.purge-history")
+    @Audited(value = "config.purge-history", priority = WritePriority.MAKING_ROOM)
     HistoryPurge purge(Caller caller, @PathVariable String namespace, @RequestBody HistoryPurge request) {
         boolean deletedItems = Boolean.TRUE.equals(request.deletedItems());
         List<Purged> purged = purges.purge(caller, new NamespaceName(namespace), deletedItems, listed(request.items()));

@@ -6,6 +6,7 @@ import dev.roster.api.config.UndoRequest;
 import dev.roster.api.config.UndoResolution;
 import dev.roster.api.config.UndoResult;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemUndo;
 import dev.roster.server.config.undo.UndoOptions;
 import dev.roster.server.config.undo.Undone;
 import dev.roster.server.config.undo.Undos;
@@ -13,6 +14,7 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.RequiresRole;
@@ -42,7 +44,7 @@ final class UndoController {
     @PostMapping(path = "/api/v1/namespaces/{namespace}/config-undos", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
     @Heavy
-    @Audited("config.undo")
+    @Audited(value = "config.undo", priority = WritePriority.INCIDENT)
     ResponseEntity<UndoResult> undo(Caller caller, @PathVariable String namespace, @RequestBody UndoRequest request) {
         AuditContext.addToTarget("changeSet", request.changeSet());
         AuditContext.addToTarget("application", request.application());
@@ -87,7 +89,7 @@ final class UndoController {
         return undos.restore(caller, where, request.application(), at, options);
     }
 
-    private static List<UndoNote> notes(List<Undone.Note> notes) {
+    static List<UndoNote> notes(List<ItemUndo.Note> notes) {
         return notes.stream()
                 .map(one -> new UndoNote(one.item().value(), one.name(), UndoReason.valueOf(one.reason().name())))
                 .toList();

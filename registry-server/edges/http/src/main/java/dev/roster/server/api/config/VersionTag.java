@@ -64,7 +64,11 @@ final class VersionTag {
             Function<Expectation, T> publish) {
         if (ifNoneMatch == null) {
             return change(ifMatch, present, seen -> publish
-                    .apply(seen == null ? new Expectation.Unstated() : new Expectation.Version(seen)));
+                    .apply(seen == null
+                            ? new Expectation.Unstated()
+                            : ifMatch != null && ifMatch.strip().equals("*")
+                                    ? new Expectation.Unread(seen)
+                                    : new Expectation.Version(seen)));
         }
         if (ifMatch != null) {
             throw ProblemException.invalidArgument(IF_NONE_MATCH, ifNoneMatch, "either If-Match or If-None-Match");

@@ -17,6 +17,7 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.ReadOptions;
@@ -100,7 +101,7 @@ final class QueueController {
 
     @DeleteMapping
     @RequiresRole(Role.EDITOR)
-    @Audited("queue.remove")
+    @Audited(value = "queue.remove", priority = WritePriority.INCIDENT)
     ResponseEntity<Void> remove(Caller caller, @PathVariable String namespace, @PathVariable String name) {
         return done(queues.remove(caller, key(namespace, name)));
     }

@@ -12,6 +12,7 @@ import dev.roster.server.rollout.flags.FlagUses;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.NotAudited;
@@ -61,7 +62,7 @@ final class FlagController {
     @PutMapping(path = "/flag-sets/{set}/flags/{flag}/state", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
     @Heavy
-    @Audited("flag.switch")
+    @Audited(value = "flag.switch", priority = WritePriority.KILL_SWITCH)
     ResponseEntity<Void> setState(Caller caller, @PathVariable String namespace, @PathVariable String set,
             @PathVariable String flag, @RequestBody FlagStateRequest request) {
         if (request.enabled() != null) {

@@ -13,6 +13,7 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -118,7 +119,7 @@ final class KeyWriteController {
 
     @DeleteMapping("/{*path}")
     @RequiresRole(Role.APPLICATION)
-    @Audited("key.delete")
+    @Audited(value = "key.delete", priority = WritePriority.INCIDENT)
     ResponseEntity<Void> delete(Caller caller, @PathVariable String namespace, @PathVariable String path,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestParam(required = false) @Nullable String key,
@@ -141,7 +142,7 @@ final class KeyWriteController {
     /** An empty prefix is rejected: a script sends one when its variable is unset. */
     @DeleteMapping
     @RequiresRole(Role.APPLICATION)
-    @Audited("key.delete-prefix")
+    @Audited(value = "key.delete-prefix", priority = WritePriority.INCIDENT)
     KeysDeleted deleteAll(Caller caller, @PathVariable String namespace,
             @RequestParam(required = false) @Nullable String prefix, @RequestParam(defaultValue = "false") boolean all,
             @RequestParam(required = false) @Nullable String unchangedSince,
@@ -200,7 +201,8 @@ final class KeyWriteController {
             target.put("tree", tree.kind().label());
         }
         AuditContext.current()
-                .ifPresent(act -> AuditContext.begin(act.caller(), act.action(), target, act.requestId()));
+                .ifPresent(act -> AuditContext.begin(act.caller(), act.action(), target, act.requestId())
+                        .prioritize(act.priority()));
     }
 
     private List<Compare> compares(Caller caller, Tree tree, Key key, KeyConditions conditions) {

@@ -7,6 +7,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.security.Quotas;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
@@ -44,7 +45,7 @@ final class QuotaController {
     /** A quota also limits the namespace's own admins. */
     @PutMapping
     @RequiresRole(Role.ADMIN)
-    @Audited("namespace.quota")
+    @Audited(value = "namespace.quota", priority = WritePriority.MAKING_ROOM)
     Quota put(Caller caller, @PathVariable String namespace, @RequestBody Quota request,
             HttpServletResponse response) {
         NamespaceQuota quota = new NamespaceQuota(number(request.instances()), number(request.items()),

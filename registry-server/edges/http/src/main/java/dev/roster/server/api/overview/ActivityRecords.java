@@ -1,6 +1,5 @@
 package dev.roster.server.api.overview;
 
-import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.logging.TemporaryLogLevel;
 import dev.roster.api.overview.ActivityEntry;
 import dev.roster.api.overview.RequestFailure;
@@ -8,25 +7,26 @@ import dev.roster.api.overview.RolloutEvent;
 import dev.roster.api.overview.VersionEffect;
 import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
-import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.history.Decision;
 import dev.roster.server.overview.ApplicationScope;
 import dev.roster.server.overview.Change;
 import dev.roster.server.overview.FailingService;
 import dev.roster.server.overview.LastChanges;
 import dev.roster.server.overview.TimelineEntry;
 import dev.roster.server.overview.VersionEffects;
-import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Role;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -55,7 +55,7 @@ final class ActivityRecords {
     final class Writer {
         private final Caller caller;
         private final boolean detailed;
-        private final Map<NamespaceName, List<ChangeSet>> sets = new HashMap<>();
+        private final Map<NamespaceName, BiFunction<ItemName, ReleaseEntry, Optional<ChangeSets.Origin>>> origins = new HashMap<>();
         private long room = MAX_CHARACTERS;
 
         private Writer(Caller caller, boolean detailed) {
@@ -77,13 +77,25 @@ final class ActivityRecords {
             TemporaryLogLevel level = change instanceof Change.OfLogLevel one ? one.level() : null;
             List<String> rotated = change instanceof Change.OfRotation one ? one.references() : null;
             ApplicationScope.Relation relation = entry.relation();
+            ChangeSets.Origin origin = detailed && change instanceof Change.OfItem one
+                    ? origins
+                            .computeIfAbsent(one.item().namespace(), namespace -> changeSets.origins(caller, namespace))
+                            .apply(one.item().name(), one.version()).orElse(null)
+                    : null;
+            ChangeSet set = change instanceof Change.OfReview one ? one.set() : origin == null ? null : origin.set();
+            Decision decision = change instanceof Change.OfReview one
+                    ? one.decision()
+                    : change instanceof Change.OfCanary one ? one.decision() : null;
             return new ActivityEntry(change.at(), entry.topic().name().toLowerCase(Locale.ROOT),
                     entry.namespace().value(), entry.name(),
                     relation == null ? null : relation.name().toLowerCase(Locale.ROOT),
-                    canary == null && level == null && rotated == null ? RecentChangeController.record(change) : null,
+                    canary == null && level == null && rotated == null && decision == null
+                            ? RecentChangeController.record(change, origin)
+                            : null,
                     canary, level,
-                    detailed && change instanceof Change.OfItem one ? changeSet(one) : null,
-                    detailed ? effect(change) : null, rotated);
+                    set == null ? null : ChangeSetRecords.summary(set),
+                    detailed ? effect(change) : null, rotated,
+                    decision == null ? null : ChangeSetRecords.entry(decision));
         }
 
         private @Nullable VersionEffect effect(Change change) {
@@ -101,22 +113,6 @@ final class ActivityRecords {
             return room >= 0
                     ? effect
                     : new VersionEffect(effect.previousVersion(), effect.count(), effect.values(), null, null);
-        }
-
-        private @Nullable ChangeSetSummary changeSet(Change.OfItem change) {
-            ReleaseEntry version = change.version();
-            PublishedDraft draft = new PublishedDraft(change.item().name(),
-                    version.action() == ReleaseEntry.Action.PROMOTED
-                            ? Objects.requireNonNull(version.restoredVersion())
-                            : version.version());
-            // A reader of a service reads its routing rules without any grant on items.
-            return sets
-                    .computeIfAbsent(change.item().namespace(),
-                            namespace -> caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS)
-                                    ? changeSets.list(caller, namespace, ChangeSets.KEPT, null).sets()
-                                    : List.of())
-                    .stream().filter(set -> set.published().contains(draft)).findFirst().map(ChangeSetRecords::summary)
-                    .orElse(null);
         }
     }
 }

@@ -8,6 +8,8 @@ import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.api.wire.GrayRecords;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.effective.EffectiveConfig.Origin;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.overview.Change;
 import dev.roster.server.overview.Timeline;
@@ -19,6 +21,7 @@ import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -51,14 +54,19 @@ final class RecentChangeController {
     }
 
     static RecentChange record(Change change) {
+        return record(change, null);
+    }
+
+    static RecentChange record(Change change, ChangeSets.@Nullable Origin origin) {
         return switch (change) {
             case Change.OfItem(var at, var item, var version) -> new RecentChange(at, Kind.VERSION,
-                    item.name().value(), version.version(), ConfigRecords.version(version), null, null, null, null);
+                    item.name().value(), version.version(), ConfigRecords.version(version, null, origin), null, null,
+                    null, null);
             case Change.OfGrayRelease(var at, var release, var event) -> new RecentChange(at, Kind.GRAY_RELEASE,
                     release.item().name().value(), release.version(), null, GrayRecords.event(event), null, null, null);
             case Change.OfChangeSet(var at, var set) -> new RecentChange(at, Kind.CHANGE_SET,
                     set.about().title(), set.key().id(), null, null, ChangeSetRecords.summary(set), null, null);
-            case Change.OfCanary _,Change.OfLogLevel _,Change.OfRotation _ ->
+            case Change.OfCanary _,Change.OfLogLevel _,Change.OfRotation _,Change.OfReview _ ->
                 throw new IllegalArgumentException("only in the activity: " + change);
             case Change.OfHost(var at, var maintenance) -> new RecentChange(at, Kind.MAINTENANCE,
                     maintenance.host(), 0, null, null, null, RegistryRecords.maintenance(maintenance), null);

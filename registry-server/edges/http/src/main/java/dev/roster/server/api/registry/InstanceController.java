@@ -12,6 +12,7 @@ import dev.roster.server.registry.SharedLease;
 import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Direct;
 import dev.roster.server.web.NotAudited;
@@ -76,7 +77,7 @@ final class InstanceController {
     @DeleteMapping
     @RequiresRole(Role.APPLICATION)
     @Direct
-    @Audited("instance.deregister")
+    @Audited(value = "instance.deregister", priority = WritePriority.INCIDENT)
     ResponseEntity<Void> deregister(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id,
             @RequestHeader(name = InstanceLease.HEADER, required = false) @Nullable String lease) {

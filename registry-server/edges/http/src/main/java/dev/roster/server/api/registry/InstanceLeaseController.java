@@ -8,6 +8,7 @@ import dev.roster.server.registry.SharedLeases;
 import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Direct;
 import dev.roster.server.web.NotAudited;
@@ -46,7 +47,7 @@ final class InstanceLeaseController {
 
     @DeleteMapping
     @RequiresRole(value = Role.APPLICATION, anywhere = true)
-    @Audited("instance.deregister")
+    @Audited(value = "instance.deregister", priority = WritePriority.INCIDENT)
     ResponseEntity<Void> end(Caller caller, @PathVariable String lease) {
         return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(leases.end(caller, lease))).build();
     }

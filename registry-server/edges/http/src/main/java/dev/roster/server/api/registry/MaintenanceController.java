@@ -11,6 +11,7 @@ import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.OperatorActions.Changes;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.ReadOptions;
@@ -44,7 +45,7 @@ final class MaintenanceController {
 
     @PutMapping(path = "/{host}", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
-    @Audited("host.maintain")
+    @Audited(value = "host.maintain", priority = WritePriority.INCIDENT)
     ResponseEntity<BulkResult> begin(Caller caller, @PathVariable String namespace, @PathVariable String host,
             @RequestBody MaintenanceRequest request) {
         String reason = request.reason();
@@ -54,7 +55,7 @@ final class MaintenanceController {
 
     @DeleteMapping("/{host}")
     @RequiresRole(Role.EDITOR)
-    @Audited("host.release")
+    @Audited(value = "host.release", priority = WritePriority.INCIDENT)
     ResponseEntity<BulkResult> end(Caller caller, @PathVariable String namespace, @PathVariable String host) {
         return done(caller, maintenances.end(caller, new NamespaceName(namespace), host));
     }

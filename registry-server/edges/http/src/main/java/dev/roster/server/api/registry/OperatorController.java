@@ -19,6 +19,7 @@ import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -54,7 +55,7 @@ final class OperatorController {
 
     @PutMapping(path = "/services/{service}/instances/{id}/override", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
-    @Audited("instance.override")
+    @Audited(value = "instance.override", priority = WritePriority.INCIDENT)
     ResponseEntity<BulkResult> override(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @RequestBody OverrideRequest request) {
         InstanceAction action = new InstanceAction.Overrule(read(caller, request));
@@ -63,7 +64,7 @@ final class OperatorController {
 
     @DeleteMapping("/services/{service}/instances/{id}/override")
     @RequiresRole(Role.EDITOR)
-    @Audited("instance.release")
+    @Audited(value = "instance.release", priority = WritePriority.INCIDENT)
     ResponseEntity<BulkResult> release(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id) {
         return done(caller,
@@ -72,7 +73,7 @@ final class OperatorController {
 
     @PostMapping(path = "/instances/actions", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
-    @Audited("instance.bulk")
+    @Audited(value = "instance.bulk", priority = WritePriority.INCIDENT)
     ResponseEntity<BulkResult> bulk(Caller caller, @PathVariable String namespace, @RequestBody BulkRequest request) {
         NamespaceName where = new NamespaceName(namespace);
         InstanceFilter filter = chosen(where, request);

@@ -15,6 +15,7 @@ import dev.roster.server.registry.instance.InstanceStatus;
 import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.subscriber.ClusterSubscribers.AckStatus;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.RequiresRole;
@@ -75,7 +76,7 @@ final class StateController {
 
     @PostMapping("/drain")
     @RequiresRole(Role.APPLICATION)
-    @Audited("instance.drain")
+    @Audited(value = "instance.drain", priority = WritePriority.INCIDENT)
     ResponseEntity<DrainResult> drain(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @RequestParam(name = "wait", required = false) @Nullable String wait,
             @RequestParam(name = "override", required = false) @Nullable String override,

@@ -15,6 +15,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
 import dev.roster.server.security.Tokens.Issued;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.PageQuery;
 import dev.roster.server.web.ReadOptions;
@@ -82,7 +83,7 @@ final class ApplicationController {
 
     @PostMapping(ALL + "/{application}/tokens")
     @RequiresRole(Role.ADMIN)
-    @Audited("token.issue")
+    @Audited(value = "token.issue", priority = WritePriority.ACCESS)
     @ResponseStatus(HttpStatus.CREATED)
     IssuedToken issue(Caller caller, @PathVariable String namespace, @PathVariable String application,
             @RequestBody ApplicationTokenRequest request, HttpServletResponse response) {
@@ -95,7 +96,7 @@ final class ApplicationController {
     /** The only exception to the rule that a token cannot issue one that outlives it. */
     @PostMapping("/api/v1/tokens/current/renewal")
     @RequiresRole(Role.NONE)
-    @Audited("token.renew")
+    @Audited(value = "token.renew", priority = WritePriority.ACCESS)
     @ResponseStatus(HttpStatus.CREATED)
     IssuedToken renew(Caller caller, HttpServletResponse response) {
         return issued(applications.renew(caller), response);

@@ -5,6 +5,7 @@ import dev.roster.api.security.ConsoleSessionState;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.ConsoleSessions;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.OpenToAll;
@@ -38,7 +39,7 @@ final class ConsoleSessionController {
 
     @PostMapping
     @RequiresRole(Role.NONE)
-    @Audited("console-session.open")
+    @Audited(value = "console-session.open", priority = WritePriority.ACCESS)
     @ResponseStatus(HttpStatus.CREATED)
     ConsoleSessionState open(Caller caller, @RequestHeader(name = HANDLE, required = false) @Nullable String handle,
             @RequestBody ConsoleSessionRequest request) {

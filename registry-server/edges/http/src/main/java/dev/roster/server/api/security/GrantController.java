@@ -17,6 +17,7 @@ import dev.roster.server.security.Grants.Allowed;
 import dev.roster.server.security.Grants.Granted;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.PageQuery;
 import dev.roster.server.web.ReadOptions;
@@ -79,7 +80,7 @@ final class GrantController {
 
     @PutMapping("/grants/{holder}")
     @RequiresRole(Role.ADMIN)
-    @Audited("grant.put")
+    @Audited(value = "grant.put", priority = WritePriority.ACCESS)
     HolderGrants put(Caller caller, @PathVariable String namespace, @PathVariable String holder,
             @RequestBody GrantsRequest request, HttpServletResponse response) {
         List<dev.roster.server.security.Grant> wanted = WireGrants.read("grants", request.grants());
@@ -95,7 +96,7 @@ final class GrantController {
 
     @DeleteMapping("/grants/{holder}")
     @RequiresRole(Role.ADMIN)
-    @Audited("grant.delete")
+    @Audited(value = "grant.delete", priority = WritePriority.ACCESS)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(Caller caller, @PathVariable String namespace, @PathVariable String holder,
             @RequestParam(name = "revision", required = false) @Nullable Long revision, HttpServletResponse response) {

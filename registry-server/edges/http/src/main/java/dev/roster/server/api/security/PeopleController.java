@@ -14,6 +14,7 @@ import dev.roster.server.security.ConsoleSessions;
 import dev.roster.server.security.ExternalIdentity.Origin;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.PageQuery;
 import dev.roster.server.web.ReadOptions;
@@ -87,7 +88,7 @@ final class PeopleController {
 
     @PutMapping("/blocks/{account}")
     @RequiresRole(Role.ADMIN)
-    @Audited("account.block")
+    @Audited(value = "account.block", priority = WritePriority.ACCESS)
     Account putBlock(Caller caller, @PathVariable("account") String name, @RequestBody BlockRequest request,
             HttpServletResponse response) {
         RevisionHeader.set(response, blocks.block(caller, name, request.reason()));
@@ -96,7 +97,7 @@ final class PeopleController {
 
     @DeleteMapping("/blocks/{account}")
     @RequiresRole(Role.ADMIN)
-    @Audited("account.unblock")
+    @Audited(value = "account.unblock", priority = WritePriority.ACCESS)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void deleteBlock(Caller caller, @PathVariable("account") String name, HttpServletResponse response) {
         RevisionHeader.set(response, blocks.unblock(caller, name));
@@ -132,7 +133,7 @@ final class PeopleController {
 
     @DeleteMapping("/console-sessions/{consoleSession}")
     @RequiresRole(Role.ADMIN)
-    @Audited("console-session.revoke")
+    @Audited(value = "console-session.revoke", priority = WritePriority.ACCESS)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void endSession(Caller caller, @PathVariable("consoleSession") String id, HttpServletResponse response) {
         sessions.revoke(caller, id);
@@ -141,7 +142,7 @@ final class PeopleController {
 
     @DeleteMapping("/accounts/{account}/console-sessions")
     @RequiresRole(Role.ADMIN)
-    @Audited("console-session.revoke")
+    @Audited(value = "console-session.revoke", priority = WritePriority.ACCESS)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void endSessions(Caller caller, @PathVariable("account") String name, HttpServletResponse response) {
         accounts.endSessions(caller, name);

@@ -16,6 +16,7 @@ import dev.roster.server.security.Slice;
 import dev.roster.server.security.TokenId;
 import dev.roster.server.security.TokenUses;
 import dev.roster.server.security.Tokens;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.PageQuery;
 import dev.roster.server.web.ReadOptions;
@@ -54,7 +55,7 @@ final class TokenController {
 
     @PostMapping
     @RequiresRole(Role.NONE)
-    @Audited("token.issue")
+    @Audited(value = "token.issue", priority = WritePriority.ACCESS)
     @ResponseStatus(HttpStatus.CREATED)
     IssuedToken issue(Caller caller, @RequestBody TokenRequest request, HttpServletResponse response) {
         AuditContext.addToTarget("description", request.description());
@@ -79,7 +80,7 @@ final class TokenController {
 
     @DeleteMapping("/{token}")
     @RequiresRole(Role.NONE)
-    @Audited("token.revoke")
+    @Audited(value = "token.revoke", priority = WritePriority.ACCESS)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void revoke(Caller caller, @PathVariable("token") String token, HttpServletResponse response) {
         TokenId id = token.equals(CURRENT) ? current(caller) : new TokenId(token);
@@ -89,7 +90,7 @@ final class TokenController {
     /** Removes the rights that the token has not used. */
     @PostMapping("/{token}/narrowing")
     @RequiresRole(Role.NONE)
-    @Audited("token.narrow")
+    @Audited(value = "token.narrow", priority = WritePriority.ACCESS)
     Token narrow(Caller caller, @PathVariable("token") String token, HttpServletResponse response) {
         TokenId id = token.equals(CURRENT) ? current(caller) : new TokenId(token);
         Optional<TokenUses.Use> use = uses.find(id);

@@ -9,6 +9,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
 import dev.roster.server.security.UserName;
 import dev.roster.server.security.Users;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.PageQuery;
 import dev.roster.server.web.ReadOptions;
@@ -49,7 +50,7 @@ final class UserController {
     /** Needs no role, since all users may change their own password; {@link Users} checks access. */
     @PutMapping("/{user}")
     @RequiresRole(Role.NONE)
-    @Audited("user.put")
+    @Audited(value = "user.put", priority = WritePriority.ACCESS)
     User put(Caller caller, @PathVariable("user") String user, @RequestBody UserRequest request,
             HttpServletResponse response) {
         Users.Change change = users.put(caller, new UserName(user), WireSecurity.role(request.role()),
@@ -61,7 +62,7 @@ final class UserController {
 
     @DeleteMapping("/{user}")
     @RequiresRole(Role.ADMIN)
-    @Audited("user.delete")
+    @Audited(value = "user.delete", priority = WritePriority.ACCESS)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(Caller caller, @PathVariable("user") String user, HttpServletResponse response) {
         RevisionHeader.set(response, users.delete(caller, new UserName(user)));

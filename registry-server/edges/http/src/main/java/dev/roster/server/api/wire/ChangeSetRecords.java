@@ -5,6 +5,7 @@ import dev.roster.api.config.ChangeSetDraft;
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.ChangeSetVerdict;
 import dev.roster.api.config.ConfigChangeRequest;
+import dev.roster.api.config.HistoryEntry;
 import dev.roster.api.config.PublishedDraft;
 import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.config.ItemName;
@@ -12,6 +13,8 @@ import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
 import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.history.Decision;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,18 @@ public final class ChangeSetRecords {
 
     /** Returns a change set, without its documents. */
     public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set) {
+        return set(set, null);
+    }
+
+    public static HistoryEntry entry(Decision decision) {
+        Decision.Step step = decision.step();
+        return new HistoryEntry(decision.kind().name().toLowerCase(Locale.ROOT), decision.by(),
+                decision.person().isEmpty() ? null : decision.person(),
+                decision.at(), decision.comment(), step == null ? null : step.number(),
+                step == null ? null : step.percent());
+    }
+
+    public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set, @Nullable List<Decision> history) {
         ChangeSetKey key = set.key();
         Schedule schedule = set.schedule();
         return new ChangeSet(key.namespace().value(), key.id(), set.number(), set.about().title(),
@@ -32,7 +47,8 @@ public final class ChangeSetRecords {
                                 verdict.held() == null ? null : verdict.held().name().toLowerCase(Locale.ROOT)))
                         .toList(),
                 schedule == null ? null : schedule.at(), schedule == null ? null : schedule.by(), set.failure(),
-                set.published().stream().map(one -> new PublishedDraft(one.item().value(), one.version())).toList());
+                set.published().stream().map(one -> new PublishedDraft(one.item().value(), one.version())).toList(),
+                history == null ? null : history.stream().map(ChangeSetRecords::entry).toList());
     }
 
     /** Returns a change set as a list shows it. */

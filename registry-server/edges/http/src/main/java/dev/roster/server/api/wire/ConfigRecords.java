@@ -13,9 +13,11 @@ import dev.roster.server.config.Emergencies.Unreviewed;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.registry.Origin;
 import org.jspecify.annotations.Nullable;
 
 /** Maps configuration to API records. */
@@ -41,15 +43,17 @@ public final class ConfigRecords {
 
     /** Returns an entry of a history that was not published without a review. */
     public static ConfigVersion version(ReleaseEntry entry) {
-        return version(entry, null);
+        return version(entry, null, null);
     }
 
     /**
      * Returns an entry of a history.
      *
      * @param unreviewed what is known of its publication without review, null if there was none
+     * @param origin null if it is not known
      */
-    public static ConfigVersion version(ReleaseEntry entry, @Nullable Unreviewed unreviewed) {
+    public static ConfigVersion version(ReleaseEntry entry, @Nullable Unreviewed unreviewed,
+            ChangeSets.@Nullable Origin origin) {
         ConfigVersion.Action action = switch (entry.action()) {
             case PUBLISHED -> ConfigVersion.Action.PUBLISHED;
             case ROLLED_BACK -> ConfigVersion.Action.ROLLED_BACK;
@@ -59,7 +63,8 @@ public final class ConfigRecords {
         };
         return new ConfigVersion(entry.version(), action, format(entry.format()), entry.contentHash(),
                 entry.restoredVersion(), entry.comment(), entry.publishedAt(), entry.publishedBy(), entry.revision(),
-                unreviewed == null ? null : emergency(unreviewed));
+                unreviewed == null ? null : emergency(unreviewed), origin == null ? null : origin.set().key().id(),
+                origin == null ? null : origin.authors());
     }
 
     /** Returns a version that was published without review. */

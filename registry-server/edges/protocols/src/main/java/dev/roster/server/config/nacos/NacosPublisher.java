@@ -201,7 +201,7 @@ public final class NacosPublisher {
         name.items(namespace).forEach(item -> compares.add(ItemNotes.unchanged(view, item)));
         ItemDetails before = ItemNotes.read(view, change.item());
         ItemDetails after = before.with(added);
-        return new ChangePlan(writer.caller.name(), List.of(change), compares,
+        return new ChangePlan(writer.caller, List.of(change), compares,
                 _ -> after.equals(before) ? List.of() : List.of(ItemNotes.put(view, change.item(), after)))
                 .exempt(writer.ofDubbo ? WriteRules.Exemption.DUBBO_METADATA : null);
     }

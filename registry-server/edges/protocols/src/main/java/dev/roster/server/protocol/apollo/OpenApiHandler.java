@@ -13,6 +13,7 @@ import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.WritePriority;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +32,8 @@ final class OpenApiHandler implements HttpHandler {
     private static final Operation CREATE = Operation.audited("openapi.create", "config.set-details").blocking();
     private static final Operation EDIT = Operation.audited("openapi.edit", "config.save-draft").blocking();
     private static final Operation PUBLISH = Operation.audited("openapi.publish", "config.publish").blocking();
-    private static final Operation ROLL_BACK = Operation.audited("openapi.rollback", "config.rollback").blocking();
+    private static final Operation ROLL_BACK = Operation.audited("openapi.rollback", "config.rollback")
+            .prioritized(WritePriority.INCIDENT).blocking();
 
     private final CallPipeline gate;
     private final FairCpuExecutor heavy;

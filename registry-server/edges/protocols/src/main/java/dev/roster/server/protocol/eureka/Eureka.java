@@ -13,6 +13,7 @@ import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -72,12 +73,17 @@ public final class Eureka implements HttpHandler {
     private void addWrites() {
         write("POST", "apps/*", Operation.write("instance.register", "instance.register"), this::register);
         write("PUT", "apps/*/*", Operation.unaudited("instance.renew"), this::renew);
-        write("DELETE", "apps/*/*", Operation.write("instance.cancel", "instance.deregister"),
+        write("DELETE", "apps/*/*",
+                Operation.write("instance.cancel", "instance.deregister").prioritized(WritePriority.INCIDENT),
                 (caller, request) -> found(registrar.cancel(caller, request.instance())));
-        write("PUT", "apps/*/*/status", Operation.audited("status.put", "instance.override").needs(Role.APPLICATION),
+        write("PUT", "apps/*/*/status",
+                Operation.audited("status.put", "instance.override").prioritized(WritePriority.INCIDENT)
+                        .needs(Role.APPLICATION),
                 this::override);
         write("DELETE", "apps/*/*/status",
-                Operation.audited("status.delete", "instance.release").needs(Role.APPLICATION), this::removeOverride);
+                Operation.audited("status.delete", "instance.release").prioritized(WritePriority.INCIDENT)
+                        .needs(Role.APPLICATION),
+                this::removeOverride);
         write("PUT", "apps/*/*/metadata", Operation.write("metadata.put", "instance.change"), this::putMetadata);
     }
 

@@ -2,6 +2,7 @@ package dev.roster.server.protocol.zookeeper;
 
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -43,7 +44,7 @@ enum OpCode {
         String name = name().toLowerCase(Locale.ROOT).replace('_', '-');
         return switch (this) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, SET_DATA -> Operation.write(name, "key.put");
-            case DELETE -> Operation.write(name, "key.delete");
+            case DELETE -> Operation.write(name, "key.delete").prioritized(WritePriority.INCIDENT);
             case MULTI -> Operation.write(name, "key.transaction");
             case SET_ACL -> Operation.write(name, "key.set-acl");
             case CONNECT, AUTH, PING, CLOSE_SESSION, UNKNOWN -> Operation.unaudited(name).needs(Role.READER).open();

@@ -5,7 +5,9 @@ import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
 import dev.roster.server.config.changeset.ChangeSet.Hold;
 import dev.roster.server.config.changeset.ChangeSet.Verdict;
+import dev.roster.server.history.Decision;
 import dev.roster.server.security.BlockIndex;
+import dev.roster.server.security.PersonId;
 import dev.roster.server.security.SamePersonRule;
 import dev.roster.server.security.Users;
 import dev.roster.server.store.Operation;
@@ -42,12 +44,11 @@ final class Approvals {
                 .orElse(List.of());
     }
 
-    /** Returns what remembers the author of a draft that is replaced or removed, since the text may live on. */
-    static List<Operation> remember(ReadView view, ChangeSet set, ItemName item) {
+    /** Returns what remembers the authors of drafts that are replaced, removed or published, since the text may live on. */
+    static List<Operation> remember(ReadView view, ChangeSet set, List<ItemName> items) {
         Set<String> earlier = new TreeSet<>(earlierAuthors(view, set.key()));
-        return set.find(item).filter(draft -> !draft.savedBy().equals(set.author()) && earlier.add(draft.savedBy()))
-                .isEmpty()
-                        ? List.of()
+        return !earlier.addAll(set.drafts().stream().filter(draft -> items.contains(draft.item())).map(ChangeSet.DraftEntry::savedBy)
+                .filter(author -> !author.equals(set.author())).toList()) ? List.of()
                         : List.of(new Operation.PutKey(ChangeSetKeys.authors(set.key()),
                                 new ValueWriter(FORMAT).texts(earlier).toValue()));
     }
@@ -112,7 +113,10 @@ final class Approvals {
 
     /** Returns whether the user who did something to a change set at a time has been deleted since. */
     static boolean isDeleted(ReadView view, ChangeSet set, String user, Instant at) {
-        return view.find(ChangeSetKeys.set(set.key())).filter(stored -> Users.isDeleted(view, user, at, stored))
-                .isPresent();
+        Optional<String> person = ChangeSetKeys.history(set.key()).read(view).stream().filter(one -> one.by().equals(user) && one.at().equals(at))
+                .map(Decision::person).filter(id -> !id.isEmpty()).findAny();
+        // What was decided with an earlier release has no entry.
+        return person.map(id -> !PersonId.exists(view, user, id)).orElseGet(
+                () -> view.find(ChangeSetKeys.set(set.key())).filter(stored -> Users.isDeleted(view, user, at, stored)).isPresent());
     }
 }

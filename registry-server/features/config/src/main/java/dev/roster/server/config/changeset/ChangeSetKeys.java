@@ -2,6 +2,7 @@ package dev.roster.server.config.changeset;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.history.DecisionHistory;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import java.time.Instant;
@@ -22,17 +23,12 @@ final class ChangeSetKeys {
         return Key.of(SET + path(key));
     }
 
-    /** Returns the range of the change sets of a namespace with ids below one. */
-    static KeyRange setsBefore(NamespaceName namespace, long before) {
-        return new KeyRange(Key.of(SET + namespace + '/'), set(new ChangeSetKey(namespace, before)));
-    }
-
     static KeyRange sets(NamespaceName namespace) {
         return KeyRange.prefix(SET + namespace + '/');
     }
 
-    static KeyRange allSets() {
-        return KeyRange.prefix(SET);
+    static DecisionHistory history(ChangeSetKey key) {
+        return new DecisionHistory(key.namespace(), DecisionHistory.Type.CHANGE_SET, Long.toString(key.id()));
     }
 
     static Key authors(ChangeSetKey key) {

@@ -22,18 +22,19 @@ import dev.roster.server.config.changeset.ChangeSetException.ChangeSetStateExcep
 import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundException;
 import dev.roster.server.config.changeset.ChangeSetException.NotApprovedException;
 import dev.roster.server.config.secret.SecretException;
+import dev.roster.server.history.Decision;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.BlockIndex;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +43,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -146,12 +148,10 @@ public final class ChangeSetPublisher {
             if (expectedVersion != null && expectedVersion != base) {
                 throw new ChangeSetStateException(key, set.status(), "based on version " + expectedVersion);
             }
-            return new ChangePlan(caller.name(),
+            return new ChangePlan(caller,
                     List.of(new ItemChange.Stage(document.item(), base, document.publication())),
-                    List.of(ChangeSetUpdate.unchanged(view, key)),
-                    versions -> {
-                        List<Operation> operations = new ArrayList<>(operations(set, set.drafts(),
-                                next(view, set, set.drafts(), versions, caller.name())));
+                    unchanged(view, key), versions -> {
+ List<Operation> operations = new ArrayList<>(operations(view, set, set.drafts(), next(view, set, set.drafts(), versions, caller.name())));
                         operations.addAll(further.apply(view, versions.getFirst()));
                         return operations;
                     }).exempt(Exemption.APPROVED);
@@ -170,12 +170,12 @@ public final class ChangeSetPublisher {
         Schedule schedule = checkedSchedule(caller, at, now);
         return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
             if (set.status() == Status.IN_REVIEW) {
-                return ChangeSetUpdate.of(set.with(Status.IN_REVIEW, caller.name(), now).withSchedule(schedule));
+                return ChangeSetUpdate.of(set.with(Status.IN_REVIEW, caller.name(), now).withSchedule(schedule)).decided(view, Decision.Kind.SCHEDULED, caller.name(), schedule.at().toString());
             }
             ChangeSetReviews.requireStatus(set, PUBLISHABLE, "open, in review or approved");
             requireDrafts(set);
             requireApproved(view, set);
-            return ChangeSetUpdate.scheduled(set, schedule, caller.name(), now);
+            return ChangeSetUpdate.scheduled(set, schedule, caller.name(), now).decided(view, Decision.Kind.SCHEDULED, caller.name(), schedule.at().toString());
         });
     }
 
@@ -235,12 +235,9 @@ public final class ChangeSetPublisher {
         }
     }
 
-    /** A backup is often restored to undo the very change that it still has scheduled. */
+    
     private static Optional<String> whyHeld(ReadView view, ChangeSet set, Schedule schedule) {
-        RestoreMark restore = RestoreMark.read(view);
-        if (!schedule.at().isAfter(restore.at()) && view.find(ChangeSetKeys.set(set.key())).filter(restore::brought).isPresent()) {
-            return Optional.of("It was already due when a backup was restored");
-        }
+        
         if (BlockIndex.read(view).covers(view, schedule.by())) {
             return Optional.of("It was scheduled by " + schedule.by() + ", who is blocked");
         }
@@ -278,15 +275,14 @@ public final class ChangeSetPublisher {
                     .toList();
             if (changes.stream().anyMatch(ItemChange::reverts)
                     && changes.stream().allMatch(one -> one.reverts() || one instanceof ItemChange.Delete)) {
-                AuditContext.addToTarget(AuditContext.REVERTS, true);
+                AuditContext.handlesIncident();
             }
-            return new ChangePlan(author.name(), changes,
-                    List.of(ChangeSetUpdate.unchanged(view, key)),
-                    versions -> {
-                        ChangeSet next = next(view, set, chosen, versions, author.name());
+            return new ChangePlan(author, changes,
+                    unchanged(view, key), versions -> {
+ ChangeSet next = next(view, set, chosen, versions, author.name());
                         result.clear();
                         result.add(next);
-                        return operations(set, chosen, next);
+                        return operations(view, set, chosen, next);
                     }).reviewedAfterwards(emergency).exempt(Approvals.suffice(view, set, rules) ? Exemption.APPROVED : null);
         });
         return result.getFirst();
@@ -305,9 +301,15 @@ public final class ChangeSetPublisher {
                 .withPublished(published);
     }
 
-    private static List<Operation> operations(ChangeSet set, List<DraftEntry> chosen, ChangeSet next) {
+    private static List<Compare> unchanged(ReadView view, ChangeSetKey key) {
+        return List.of(ChangeSetUpdate.unchanged(view, key), ChangeSetKeys.history(key).unchanged(view));
+    }
+
+    private static List<Operation> operations(ReadView view, ChangeSet set, List<DraftEntry> chosen, ChangeSet next) {
         List<Operation> operations = new ArrayList<>(ChangeSetReviews.unscheduled(set));
         operations.add(new PutKey(ChangeSetKeys.set(set.key()), ChangeSetRecord.write(next)));
+        operations.addAll(ChangeSetUpdate.of(next).decided(view, Decision.Kind.PUBLISHED, next.updatedBy(), null).further());
+        operations.addAll(Approvals.remember(view, set, chosen.stream().map(DraftEntry::item).toList()));
         if (next.status() == Status.PUBLISHED) {
             operations.add(new DeleteKeys(ChangeSetKeys.open(set.key())));
             operations.add(new DeleteKeys(ChangeSetKeys.drafts(set.key())));
@@ -321,15 +323,25 @@ public final class ChangeSetPublisher {
         String why = reason == null ? "unknown" : reason;
         String failure = why.length() > MAX_FAILURE_CHARACTERS ? why.substring(0, MAX_FAILURE_CHARACTERS) : why;
         try {
-            return Optional.of(ChangeSetUpdate.commit(store, key, seen.number(), (view, set) -> {
-                boolean approved = Approvals.suffice(view, set, NamespaceRules.read(view, key.namespace()));
-                Status status = set.verdicts().isEmpty() ? Status.OPEN : approved ? Status.APPROVED : Status.IN_REVIEW;
-                return new ChangeSetUpdate(set.with(status, set.updatedBy(), clock.instant()).withFailure(failure),
-                        List.of(), ChangeSetReviews.unscheduled(set));
-            }));
+            return Optional.of(ChangeSetUpdate.commit(store, key, seen.number(), (view, set) -> held(view, set, failure, clock.instant())));
         } catch (ChangeSetMismatchException | ChangeSetNotFoundException e) {
             return Optional.empty();
         }
+    }
+
+    private static ChangeSetUpdate held(ReadView view, ChangeSet set, String failure, Instant now) {
+        boolean approved = Approvals.suffice(view, set, NamespaceRules.read(view, set.key().namespace()));
+        Status status = set.verdicts().isEmpty() ? Status.OPEN : approved ? Status.APPROVED : Status.IN_REVIEW;
+        return new ChangeSetUpdate(set.with(status, set.updatedBy(), now).withFailure(failure), List.of(), ChangeSetReviews.unscheduled(set))
+                .decided(view, Decision.Kind.HELD, Decision.AUTOMATIC, failure);
+    }
+
+    /** Returns the operations that take a change set off its schedule, given its key in {@link ReviewRequests#range}. */
+    public static List<Operation> hold(ReadView view, KeyValue stored, String why, Instant now) {
+        ChangeSet set = ChangeSetUpdate.base(view, ChangeSetRecord.read(stored));
+        return set.status() != Status.SCHEDULED ? List.of()
+                : held(view, set, why + " before its time, " + Objects.requireNonNull(set.schedule()).at() + ". Publish or schedule it again, or abandon it.", now)
+                        .transaction(view).then();
     }
 
     private static void requireDue(ChangeSet set, Schedule schedule) {

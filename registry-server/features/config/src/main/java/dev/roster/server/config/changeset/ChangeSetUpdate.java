@@ -4,6 +4,8 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetMismatchException;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetNotFoundException;
+import dev.roster.server.history.Decision;
+import dev.roster.server.history.DecisionHistory;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Accounts;
@@ -12,12 +14,12 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
@@ -25,6 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An update of one change set, computed from its current state.
@@ -36,12 +40,19 @@ import java.util.Optional;
 record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> further) {
     /** Computes the update of a change set. */
     @FunctionalInterface
-    interface Decision {
+    interface Decider {
         ChangeSetUpdate decide(ReadView view, ChangeSet set);
     }
 
     static ChangeSetUpdate of(ChangeSet next, Operation... further) {
         return new ChangeSetUpdate(next, List.of(), List.of(further));
+    }
+
+    /** Returns this update with its entry in the history. */
+    ChangeSetUpdate decided(ReadView view, Decision.Kind kind, String by, @Nullable String comment) {
+        DecisionHistory history = ChangeSetKeys.history(next.key());
+        return new ChangeSetUpdate(next, Stream.concat(compares.stream(), Stream.of(history.unchanged(view))).toList(),
+                Stream.concat(further.stream(), history.append(view, Decision.of(view, kind, by, next.updatedAt(), comment)).stream()).toList());
     }
 
     /** Returns the update that schedules a change set. */
@@ -57,8 +68,8 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
      * @throws ChangeSetNotFoundException if there is no such change set
      * @throws ChangeSetMismatchException if it has another number, also when it gets one meanwhile
      */
-    static ChangeSet commit(Store store, ChangeSetKey key, long expectedNumber, Decision decision) {
-        return OptimisticChange.byThePresent(store, view -> {
+    static ChangeSet commit(Store store, ChangeSetKey key, long expectedNumber, Decider decision) {
+ return OptimisticChange.byThePresent(store, view -> {
             ChangeSet set = read(view, key);
             if (set.number() != expectedNumber) {
                 throw new ChangeSetMismatchException(key, set.number());
@@ -78,8 +89,8 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
      *
      * @throws dev.roster.server.security.AccessException.ForbiddenException if they are not
      */
-    static ChangeSet commit(Store store, Caller caller, ChangeSetKey key, long expectedNumber, Decision decision) {
-        caller.requireSomewhere(Role.EDITOR, key.namespace(), Kind.ITEMS);
+    static ChangeSet commit(Store store, Caller caller, ChangeSetKey key, long expectedNumber, Decider decision) {
+ caller.requireSomewhere(Role.EDITOR, key.namespace(), Kind.ITEMS);
         return commit(store, key, expectedNumber, (view, set) -> {
             requireAll(caller, Role.EDITOR, set);
             Accounts.requireStored(view, caller);
@@ -127,14 +138,9 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
         return view.find(ChangeSetKeys.set(key)).map(ChangeSetRecord::read);
     }
 
-    /** Returns what an update of a stored change set starts from: its number skips those that a restore may have lost. */
+    /** Returns what an update of a stored change set starts from: its number skips those that may have been used. */
     static ChangeSet base(ReadView view, ChangeSet stored) {
-        return stored.numberedAtLeast(firstNumber(view));
-    }
-
-    /** Returns the number of a new change set. A restore frees ids, so it must not free their numbers too. */
-    static long firstNumber(ReadView view) {
-        return RestoreMark.read(view).versionFloor() + 1;
+        return stored.numberedAtLeast(Numbers.floor(view));
     }
 
     /** Returns the compare that holds while the change set is unchanged. */
@@ -146,8 +152,13 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
         return view.find(ChangeSetKeys.set(key)).orElseThrow(() -> new ChangeSetNotFoundException(key));
     }
 
+    /** Returns the key of a namespace's next change set. */
+    static ChangeSetKey nextKey(ReadView view, NamespaceName namespace) {
+        return new ChangeSetKey(namespace, Numbers.after(view, lastId(view, namespace)));
+    }
+
     /** Returns the highest id of a namespace, 0 if there is none. */
-    static long lastId(ReadView view, NamespaceName namespace) {
+    private static long lastId(ReadView view, NamespaceName namespace) {
         return view.find(ChangeSetKeys.last(namespace)).map(ChangeSetRecord::readNumber).orElse(0L);
     }
 }

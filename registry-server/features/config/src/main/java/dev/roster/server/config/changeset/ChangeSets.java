@@ -6,9 +6,11 @@ import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
+import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
 import dev.roster.server.config.changeset.ChangeSet.Status;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetMismatchException;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetNotFoundException;
@@ -16,18 +18,19 @@ import dev.roster.server.config.changeset.ChangeSetException.ChangeSetStateExcep
 import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundException;
 import dev.roster.server.config.changeset.ChangeSetException.TooManyChangeSetsException;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.history.Decision;
+import dev.roster.server.history.DecisionHistory;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Accounts;
-import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
-import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -38,9 +41,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -133,7 +140,7 @@ public final class ChangeSets {
             ChangeSet set = empty(view, caller, namespace, about, status);
             List<ChangeSetUpdate> updates = new ArrayList<>();
             for (ItemChange change : changes) {
-                updates.add(withDraft(view, set, change));
+                updates.add(withDraft(view, set, change, caller));
                 set = updates.getLast().next();
             }
             updates.add(new ChangeSetUpdate(set, List.of(), further.apply(view)));
@@ -142,18 +149,18 @@ public final class ChangeSets {
             }
             return Optional.empty();
         }).orElseThrow(() -> new ChangeSetMismatchException(
-                new ChangeSetKey(namespace, ChangeSetUpdate.lastId(store.view(), namespace) + 1), 1));
+                ChangeSetUpdate.nextKey(store.view(), namespace), 1));
     }
 
     /** Returns the next change set of a namespace, not stored yet. */
     ChangeSet empty(ReadView view, Caller caller, NamespaceName namespace, About about, Status status) {
-        ChangeSetKey key = new ChangeSetKey(namespace, ChangeSetUpdate.lastId(view, namespace) + 1);
+        ChangeSetKey key = ChangeSetUpdate.nextKey(view, namespace);
         if (view.count(ChangeSetKeys.allOpen(namespace)) >= MAX_OPEN) {
             throw new TooManyChangeSetsException(key);
         }
         Accounts.requireStored(view, caller);
         Instant now = clock.instant();
-        return new ChangeSet(key, ChangeSetUpdate.firstNumber(view), about, status, caller.name(), now, caller.name(), now,
+        return new ChangeSet(key, Numbers.after(view, 0), about, status, caller.name(), now, caller.name(), now,
                 List.of(), List.of(), null, null, List.of());
     }
 
@@ -164,6 +171,35 @@ public final class ChangeSets {
         ChangeSet set = ChangeSetUpdate.read(view, key);
         ChangeSetUpdate.requireAll(caller, Role.READER, set);
         return Approvals.withHolds(view, set);
+    }
+
+    /** Returns the change set of a history's key, if the caller may read it. */
+    public Optional<ChangeSet> find(Caller caller, NamespaceName namespace, Key decision) {
+        return ChangeSetUpdate.find(store.view(), new ChangeSetKey(namespace, Long.parseLong(DecisionHistory.nameOf(decision))))
+                .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set));
+    }
+
+    /** Returns what was decided about a change set, oldest first. */
+    public List<Decision> history(ChangeSet set) {
+        return ChangeSetKeys.history(set.key()).read(store.view());
+    }
+
+    /** The change set that has published a version, and who wrote it. */
+    public record Origin(ChangeSet set, List<String> authors) {}
+
+    /** Returns a lookup of the origins of a namespace's versions, as far as the caller may read them. It reads the change sets once. */
+    public BiFunction<ItemName, ReleaseEntry, Optional<Origin>> origins(Caller caller, NamespaceName namespace) {
+        ReadView view = store.view();
+        Map<PublishedDraft, ChangeSet> sets = new HashMap<>();
+        view.scan(ChangeSetKeys.sets(namespace), stored -> {
+            ChangeSet set = ChangeSetRecord.read(stored);
+            set.published().forEach(version -> sets.put(version, set));
+            return true;
+        });
+        return (item, version) -> Optional.ofNullable(sets.get(new PublishedDraft(item,
+                        version.action() == ReleaseEntry.Action.PROMOTED ? Objects.requireNonNull(version.restoredVersion()) : version.version())))
+                .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set))
+                .map(set -> new Origin(set, List.copyOf(Approvals.authors(view, set))));
     }
 
     /**
@@ -184,16 +220,10 @@ public final class ChangeSets {
             ChangeSetPage.@Nullable Position from) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
-        long before = from == null ? ChangeSetUpdate.lastId(view, namespace) + 1 : from.before();
-        List<ChangeSet> sets = new ArrayList<>();
-        long id = before - 1;
-        long oldest = oldest(view, namespace, before);
-        while (id >= oldest && sets.size() <= limit) {
-            ChangeSetUpdate.find(view, new ChangeSetKey(namespace, id))
-                    .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set))
-                    .map(set -> Approvals.withHolds(view, set)).filter(wanted).ifPresent(sets::add);
-            id--;
-        }
+        List<ChangeSet> sets = view.read(ChangeSetKeys.sets(namespace), Integer.MAX_VALUE).keys().reversed().stream()
+                .filter(stored -> from == null || ChangeSetKeys.readSet(stored.key()).id() < from.before()).map(ChangeSetRecord::read)
+                .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set)).map(set -> Approvals.withHolds(view, set)).filter(wanted)
+                .limit(limit + 1L).toList();
         return new ChangeSetPage(view.revision().value(), sets.stream().limit(limit).toList(), sets.size() > limit);
     }
 
@@ -260,12 +290,12 @@ public final class ChangeSets {
         }
     }
 
-    /** Adds a draft, attributed to the user who last updated the change set. */
-    ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change) {
-        return withDraft(view, set, change, AuditContext.current().map(AuditContext.Act::caller).orElse(null));
-    }
-
-    private ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change, @Nullable Caller caller) {
+    /**
+     * Adds a draft, attributed to the user who last updated the change set.
+     *
+     * @param caller null for the server
+     */
+    ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change, @Nullable Caller caller) {
         SecretVault.Sealed sealed = sealed(view, set, change, rules.judge(view, caller));
         Draft draft = Drafts.of(change, sealed.content(), set.updatedBy(), set.updatedAt());
         List<DraftEntry> drafts = new ArrayList<>(set.drafts());
@@ -275,7 +305,7 @@ public final class ChangeSets {
         checkSize(drafts);
         Key contentKey = ChangeSetKeys.draft(set.key(), draft.entry().item());
         String content = draft.content();
-        List<Operation> operations = new ArrayList<>(Approvals.remember(view, set, draft.entry().item()));
+        List<Operation> operations = new ArrayList<>(Approvals.remember(view, set, List.of(draft.entry().item())));
         operations.add(content == null
                 ? new DeleteKeys(contentKey)
                 : new PutKey(contentKey, ChangeSetRecord.writeText(content)));
@@ -324,7 +354,7 @@ public final class ChangeSets {
             DraftEntry draft = set.find(item).orElseThrow(() -> new DraftNotFoundException(key, item));
             List<DraftEntry> drafts = new ArrayList<>(set.drafts());
             drafts.remove(draft);
-            List<Operation> operations = new ArrayList<>(Approvals.remember(view, set, item));
+            List<Operation> operations = new ArrayList<>(Approvals.remember(view, set, List.of(item)));
             operations.add(new DeleteKeys(ChangeSetKeys.draft(key, item)));
             return new ChangeSetUpdate(set.with(Status.OPEN, caller.name(), clock.instant()).withDrafts(drafts),
                     List.of(),
@@ -340,12 +370,15 @@ public final class ChangeSets {
         operations.add(new PutKey(last, ChangeSetRecord.writeNumber(key.id())));
         operations.add(new PutKey(ChangeSetKeys.set(key), ChangeSetRecord.write(set)));
         operations.add(new PutKey(ChangeSetKeys.open(key), ChangeSetRecord.writeNumber(key.id())));
-        finishedBefore(view, key.namespace(), key.id() - KEPT + 1)
+        oldestBeyondLimit(view, key.namespace())
                 .ifPresent(old -> operations.addAll(List.of(new DeleteKeys(ChangeSetKeys.set(old)),
-                        new DeleteKeys(ChangeSetKeys.authors(old)), new DeleteKeys(ChangeSetKeys.repairs(old)))));
+                        new DeleteKeys(ChangeSetKeys.authors(old)), new DeleteKeys(ChangeSetKeys.repairs(old)), new DeleteKeys(ChangeSetKeys.history(old).keys()).withoutPrevious())));
         List<Compare> compares = new ArrayList<>();
         compares.add(
                 seen.map(found -> Compare.modifiedAt(last, found.modified())).orElseGet(() -> Compare.absent(last)));
+        if (set.status() == Status.IN_REVIEW) {
+            operations.addAll(ChangeSetUpdate.of(set).decided(view, Decision.Kind.PROPOSED, set.author(), null).further());
+        }
         for (ChangeSetUpdate draft : drafts) {
             compares.addAll(draft.compares());
             operations.addAll(draft.further());
@@ -353,19 +386,11 @@ public final class ChangeSets {
         return new Txn(compares, operations, List.of());
     }
 
-    /** Returns the oldest finished change set below an id. At most {@link #MAX_OPEN} before it are not finished. */
-    private static Optional<ChangeSetKey> finishedBefore(ReadView view, NamespaceName namespace, long id) {
-        if (id <= 1) {
-            return Optional.empty();
-        }
-        KeysRead oldest = view.read(ChangeSetKeys.setsBefore(namespace, id), MAX_OPEN + 1);
-        return oldest.keys().stream().map(found -> ChangeSetKeys.readSet(found.key()))
+    /** Returns the oldest finished change set, if another one would be too many. */
+    private static Optional<ChangeSetKey> oldestBeyondLimit(ReadView view, NamespaceName namespace) {
+        List<KeyValue> all = view.read(ChangeSetKeys.sets(namespace), Integer.MAX_VALUE).keys();
+        return all.stream().limit(Math.max(0, all.size() + 1 - KEPT)).map(found -> ChangeSetKeys.readSet(found.key()))
                 .filter(key -> view.find(ChangeSetKeys.open(key)).isEmpty()).findFirst();
-    }
-
-    private static long oldest(ReadView view, NamespaceName namespace, long before) {
-        KeysRead first = view.read(ChangeSetKeys.setsBefore(namespace, before), 1);
-        return first.keys().isEmpty() ? before : ChangeSetKeys.readSet(first.keys().getFirst().key()).id();
     }
 
     private static void requireOpen(ChangeSet set) {

@@ -10,6 +10,7 @@ import dev.roster.server.config.changeset.ChangeSet.Status;
 import dev.roster.server.config.changeset.ChangeSetException.TooManyChangeSetsException;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
@@ -50,8 +51,8 @@ public final class ProposedChangeSet {
         this.view = view;
         this.before = before;
         this.set = before == null
-                ? new ChangeSet(new ChangeSetKey(namespace, ChangeSetUpdate.lastId(view, namespace) + 1),
-                        ChangeSetUpdate.firstNumber(view), about, Status.IN_REVIEW, author, now, author, now, List.of(),
+                ? new ChangeSet(ChangeSetUpdate.nextKey(view, namespace),
+                        Numbers.after(view, 0), about, Status.IN_REVIEW, author, now, author, now, List.of(),
                         List.of(), null, null, List.of())
                 : ChangeSetUpdate.base(view, before).with(Status.IN_REVIEW, author, now).withDrafts(List.of());
         this.rejected = before == null ? rejected(view, namespace, author) : List.of();
@@ -105,7 +106,7 @@ public final class ProposedChangeSet {
             throw new TooManyChangeSetsException(key());
         }
         try {
-            drafts.add(sets.withDraft(view, set, change));
+            drafts.add(sets.withDraft(view, set, change, null));
         } catch (InvalidArgumentException e) {
             if (e.field().equals("drafts")) {
                 return false;

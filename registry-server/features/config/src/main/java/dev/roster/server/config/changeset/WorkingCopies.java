@@ -106,8 +106,7 @@ public final class WorkingCopies {
 
     private Txn creation(ReadView view, Caller caller, ItemChange change) {
         ChangeSetUpdate first = sets.withDraft(view,
-                sets.empty(view, caller, change.item().namespace(), new About(title(change.item()), null), Status.OPEN),
-                change);
+                sets.empty(view, caller, change.item().namespace(), new About(title(change.item()), null), Status.OPEN), change, caller);
         return sets.creation(view, first.next(), List.of(first));
     }
 
@@ -115,7 +114,7 @@ public final class WorkingCopies {
         ChangeSetUpdate.requireAll(caller, Role.EDITOR, copy.set);
         ChangeSetReviews.requireStatus(copy.set, Set.of(Status.OPEN), "open");
         requireOwn(copy);
-        return sets.withDraft(view, copy.set.with(Status.OPEN, caller.name(), clock.instant()), change)
+        return sets.withDraft(view, copy.set.with(Status.OPEN, caller.name(), clock.instant()), change, caller)
                 .transaction(view);
     }
 

@@ -14,6 +14,7 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.StoreException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -162,10 +163,7 @@ public final class GrayDriver {
             return;
         }
         GrayRelease first = group.getFirst();
-        if (first.plan().automatic() && releases.isAsRestored(first)) {
-            // The backup may have been restored to undo this very release.
-            group.forEach(one -> pauses.put(one.item(), "A backup was restored"));
-        }
+
         if (!pauses.isEmpty() && first.status() == Status.RUNNING) {
             act(first, Kind.PAUSED, pauses);
             return;
@@ -249,8 +247,10 @@ public final class GrayDriver {
                 Map.of("namespace", release.item().namespace().value(), "item", release.item().name().value(),
                         "version", Long.toString(release.version())),
                 null);
-        var _ = AuditContext.asStep(act.caller(), act.action(), () -> releases.apply(release.item(),
-                release.version(), release.number(), GrayEvent.AUTOMATIC, kind, details));
+        var _ = AuditContext.asStep(act.caller(),
+                kind == Kind.ROLLED_BACK ? WritePriority.INCIDENT : WritePriority.ORDINARY,
+                () -> releases.apply(release.item(),
+                        release.version(), release.number(), GrayEvent.AUTOMATIC, kind, details));
         Counter counter = done.get(kind);
         if (counter != null) {
             counter.increment();

@@ -72,6 +72,11 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
                 timeline, next);
     }
 
+    GrayRelease numberedAtLeast(long floor) {
+        return new GrayRelease(item, version, baseVersion, Math.max(number, floor), status, startedBy, startedAt, step,
+                stepSince, plan, timeline, audience);
+    }
+
     /** Returns it with steps that wait until a client has tried the version. */
     GrayRelease needingClient() {
         return new GrayRelease(item, version, baseVersion, number, status, startedBy, startedAt, step, stepSince,
@@ -135,7 +140,7 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
     /**
      * An event in a gray release's timeline.
      *
-     * @param at when, by the clock of the member that did it
+     * @param at when
      * @param by name of the user, or {@value #AUTOMATIC}
      * @param kind what
      * @param step number of the step that it was at then, 1 for the first

@@ -35,13 +35,13 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
@@ -101,7 +101,7 @@ public final class GrayReleases {
         caller.require(Role.EDITOR, item.place());
         List<GrayRelease> made = new ArrayList<>();
         releases.commit(view -> {
-            return new ChangePlan(caller.name(), List.of(new ItemChange.Stage(item, expectedVersion, publication)),
+            return new ChangePlan(caller, List.of(new ItemChange.Stage(item, expectedVersion, publication)),
                     List.of(),
                     versions -> begin(view, item, versions.getFirst(), plan, made));
         });
@@ -229,10 +229,32 @@ public final class GrayReleases {
         }
     }
 
-    /** Returns whether a gray release has had no event since a backup brought it back. */
-    boolean isAsRestored(GrayRelease release) {
-        ReadView view = store.view();
-        return view.find(GrayMark.of(release.item())).filter(RestoreMark.read(view)::brought).isPresent();
+    /**
+     * Returns the operations that keep an item's active release from going on by itself. It ends if it has ended before, or if it or
+     * another of its group is stopped; otherwise an automatic one is paused.
+     */
+    public static List<Operation> hold(ReadView view, ItemKey item, Predicate<GrayRelease> stopped, String why,
+            Instant now) {
+        GrayRelease release = GrayView.active(view, item).orElseThrow().numberedAtLeast(Numbers.floor(view));
+        GrayRelease ended = view.find(GrayKeys.ended(item, release.version()))
+                .map(stored -> GrayRecord.read(item, stored)).orElse(null);
+        if (ended != null) {
+            return operations(view,
+                    List.of(ended.status() != Status.PROMOTED
+                            ? ended
+                            : ended.after(new GrayEvent(now, GrayEvent.AUTOMATIC,
+                                    Kind.ABORTED, ended.step(), why + ", so its promotion was undone",
+                                    Count.none(ended.version())))));
+        }
+        // Its own end may no longer be kept, but then a later one is.
+        boolean ends = Stream.concat(Stream.of(release), others(view, release).stream()).anyMatch(one -> stopped
+                .test(one)
+                || view.count(GrayKeys.allEnded(one.item()).after(GrayKeys.ended(one.item(), one.version() - 1))) > 0);
+        boolean waits = release.status() == Status.PAUSED || !release.plan().automatic();
+        return operations(view, List.of(!ends && waits
+                ? release
+                : release.after(new GrayEvent(now, GrayEvent.AUTOMATIC, ends ? Kind.ABORTED : Kind.PAUSED,
+                        release.step(), why, Count.none(release.version())))));
     }
 
     Optional<Rotation> lastRotation(ItemKey item) {
@@ -442,7 +464,8 @@ public final class GrayReleases {
         ItemKey item = next.item();
         List<Operation> operations = new ArrayList<>();
         operations.add(new PutKey(GrayKeys.ended(item, next.version()), GrayRecord.write(next)));
-        view.read(GrayKeys.allEnded(item), Integer.MAX_VALUE).keys().reversed().stream().skip(KEPT - 1)
+        view.read(GrayKeys.allEnded(item), Integer.MAX_VALUE).keys().reversed().stream()
+                .filter(old -> !old.key().equals(GrayKeys.ended(item, next.version()))).skip(KEPT - 1)
                 .forEach(old -> operations.add(new DeleteKeys(old.key())));
         return operations;
     }

@@ -8,11 +8,8 @@ import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.config.secret.SecretVault;
-import dev.roster.server.store.BackupAmendment;
-import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
-import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import java.time.Instant;
@@ -21,67 +18,50 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Puts the values that were rotated since a backup into it. A restore does not change the secret store, so the backup's
  * passwords no longer work.
  */
-public final class NewerValues implements BackupAmendment {
-
-    private static final Logger log = LoggerFactory.getLogger(NewerValues.class);
+public final class NewerValues {
 
     private final SecretVault vault;
+    private final ReadView backup;
+    private final ReadView present;
+    private final Map<NamespaceName, Namespace> namespaces = new HashMap<>();
 
     /** An item's value of a reference. */
     private record Copy(ReferenceValues holder, Instant readAt) {}
 
-    public NewerValues(SecretVault vault) {
+    public NewerValues(SecretVault vault, ReadView backup, ReadView present) {
         this.vault = vault;
+        this.backup = backup;
+        this.present = present;
     }
 
-    @Override
-    public boolean reads(Key key) {
-        return ReferenceValues.ALL.contains(key) || StoreBinding.ALL.contains(key)
-                || SecretVault.DATA_KEYS.stream().anyMatch(range -> range.contains(key));
-    }
-
-    @Override
-    public List<Operation> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
-            Revision amended) {
-        Map<NamespaceName, Namespace> namespaces = new HashMap<>();
-        List<Operation> values = new ArrayList<>();
-        backup.values().stream().filter(stored -> ReferenceValues.ALL.contains(stored.key())).forEach(stored -> {
-            ReferenceValues old = ReferenceValues.read(stored);
-            try {
-                namespaces.computeIfAbsent(old.place().namespace(), name -> new Namespace(name, backup, present))
-                        .amend(old, taken, amended)
-                        .ifPresent(next -> values.add(new PutKey(stored.key(), next.toValue())));
-            } catch (SecretException e) {
-                // The restore may be the repair for a lost key.
-                log.warn("The references of {} get the values of the backup: {}", old.place(), e.getMessage());
-            }
-        });
-        return values;
+    /**
+     * Returns what gives an item of the backup its newer values.
+     *
+     * @param taken the revision of the backup
+     * @throws SecretException if they cannot be decrypted, as when the restore is the repair for a lost key
+     */
+    public List<Operation> of(KeyValue stored, Revision taken) {
+        ReferenceValues old = ReferenceValues.read(stored);
+        return namespaces.computeIfAbsent(old.place().namespace(), Namespace::new).amend(old, taken)
+                .map(ReferenceValues::store).stream().toList();
     }
 
     private final class Namespace {
-        private final NavigableMap<Key, KeyValue> backup;
-        private final ReadView present;
 
         /** The backup's stores that still name the same secrets. */
         private final Map<String, StoreBinding> stores = new HashMap<>();
         private final Map<SecretReference, Copy> newest = new HashMap<>();
 
-        Namespace(NamespaceName name, NavigableMap<Key, KeyValue> backup, ReadView present) {
-            this.backup = backup;
-            this.present = present;
+        Namespace(NamespaceName name) {
             for (StoreBinding binding : StoreBinding.all(present, ReferenceReader.storeKeys(name))) {
-                Optional.ofNullable(backup.get(binding.key())).map(StoreBinding::read).filter(binding::readsAlike)
+                backup.find(binding.key()).map(StoreBinding::read).filter(binding::readsAlike)
                         .ifPresent(old -> stores.put(old.name(), old));
             }
             for (ReferenceValues values : ReferenceValues.all(present, name)) {
@@ -90,7 +70,7 @@ public final class NewerValues implements BackupAmendment {
             }
         }
 
-        Optional<ReferenceValues> amend(ReferenceValues old, Revision taken, Revision amended) {
+        Optional<ReferenceValues> amend(ReferenceValues old, Revision taken) {
             ReferenceValues own = ReferenceValues.of(present, old.place());
             Map<SecretReference, Copy> newer = newer(old, copies(own));
             if (newer.isEmpty()) {
@@ -103,7 +83,7 @@ public final class NewerValues implements BackupAmendment {
             // With the revision that they have, clients see no change, and none is restarted.
             long rotated = own.rotated() > taken.value() && own.resolved().containsAll(old.resolved())
                     ? own.rotated()
-                    : amended.value();
+                    : backup.revision().value();
             Instant readAt = newer.values().stream().map(Copy::readAt).max(Comparator.naturalOrder()).orElseThrow();
             return old.updated(vault.ofBackup(old.place().namespace(), backup), present, values, _ -> false, readAt,
                     new ArrayList<>()).filter(next -> !next.equals(old))

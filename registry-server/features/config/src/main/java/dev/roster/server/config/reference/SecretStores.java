@@ -24,6 +24,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
@@ -111,8 +112,9 @@ public final class SecretStores {
         change(view -> {
             Update update = decide(view, caller, namespace, name, request);
             StoreBinding next = update.next;
-            if (next.number() != expectedNumber + 1) {
-                throw new SecretStoreMismatchException(name, next.number() - 1);
+            long number = view.find(next.key()).map(stored -> StoreBinding.read(stored).number()).orElse(0L);
+            if (number != expectedNumber) {
+                throw new SecretStoreMismatchException(name, number);
             }
             List<Compare> compares = new ArrayList<>(List.of(Compare.unchanged(view, next.key())));
             if (update.credential != null) {
@@ -160,7 +162,8 @@ public final class SecretStores {
                     ? "none with " + StoreSettings.label(connection.auth())
                     : "the token, secret id or secret access key. It is needed again when the address or the sign-in changes");
         }
-        StoreBinding next = new StoreBinding(namespace, name, before == null ? 1 : before.number() + 1, clock.instant(),
+        StoreBinding next = new StoreBinding(namespace, name, Numbers.after(view, before == null ? 0 : before.number()),
+                clock.instant(),
                 connection,
                 StoreSettings.access(request.access()), StoreSettings.pollInterval(request.pollInterval()), kept);
         clients.requireUsable(connection, credential == null ? next.credential(vault) : credential);

@@ -29,7 +29,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -102,7 +101,7 @@ final class DataKeys {
         ReadView view = Outcome.await(store.linearizableView());
         KeyValue found = view.find(pointer(namespace)).orElseThrow(
                 () -> new DataKeyConflictException(namespace, "cannot be rotated: it has none, as it has no secret"));
-        long number = find(view, namespace, currentId(found)).map(DataKey::number).orElse(0L) + 1;
+        long number = of(view, namespace).stream().mapToLong(DataKey::number).max().orElse(0) + 1;
         return create(namespace, author, Compare.modifiedAt(pointer(namespace), found.modified()), number, further)
                 .orElseThrow(() -> new DataKeyConflictException(namespace, "are already being rotated"));
     }
@@ -138,11 +137,9 @@ final class DataKeys {
     }
 
     /** Returns the current key in a backup. All its keys of the namespace are cached, since the store may lack them. */
-    Current ofBackup(NamespaceName namespace, NavigableMap<Key, KeyValue> backup) {
-        KeyRange range = KeyRange.prefix(KEY + namespace + '/');
-        backup.tailMap(range.from()).values().stream().takeWhile(stored -> range.contains(stored.key()))
-                .map(DataKey::read).forEach(key -> bytes(namespace, key.id(), () -> Optional.of(key)));
-        String id = currentId(Optional.ofNullable(backup.get(pointer(namespace)))
+    Current ofBackup(NamespaceName namespace, ReadView backup) {
+        of(backup, namespace).forEach(key -> bytes(namespace, key.id(), () -> Optional.of(key)));
+        String id = currentId(backup.find(pointer(namespace))
                 .orElseThrow(() -> new DataKeyConflictException(namespace, "are not in the backup")));
         return new Current(id, Value.of(bytes(namespace, id)), Compare.exists(pointer(namespace)));
     }

@@ -219,7 +219,8 @@ public final class KeyRotation {
         DataKeys keys = vault.keys();
         if (state.unreadable() == 0) {
             Compare unchanged = keys.unchanged(view, namespace);
-            keys.of(view, namespace).stream().skip(2).forEach(key -> keys.delete(key, unchanged));
+            keys.of(view, namespace).stream().filter(key -> !key.id().equals(state.key())).skip(1)
+                    .forEach(key -> keys.delete(key, unchanged));
         } else {
             log.warn("Namespace {} has {} documents whose secrets do not decrypt; no data key was deleted", namespace,
                     state.unreadable());

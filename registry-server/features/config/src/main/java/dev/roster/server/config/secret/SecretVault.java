@@ -10,7 +10,6 @@ import dev.roster.server.config.format.TextQuotes;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretException.SecretUnreadableException;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
@@ -26,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -47,8 +45,7 @@ public final class SecretVault {
     public static final int MAX_SECRETS = 1000;
 
     /** Where the data keys are stored. */
-    public static final List<KeyRange> DATA_KEYS = List.of(KeyRange.prefix(DataKeys.KEY),
-            KeyRange.prefix(DataKeys.CURRENT));
+    public static final KeyRange DATA_KEYS = KeyRange.prefix(DataKeys.KEY);
 
     /** Largest document with its secrets encrypted, in UTF-8, as {@code Publication.MAX_CONTENT_BYTES}. */
     private static final int MAX_BYTES = 1024 * 1024;
@@ -97,8 +94,8 @@ public final class SecretVault {
         return new SecretVault(this, this::previewKey, stores);
     }
 
-    /** Returns a vault that encrypts for one namespace of a backup, given its {@link #DATA_KEYS}. */
-    public SecretVault ofBackup(NamespaceName namespace, NavigableMap<Key, KeyValue> backup) {
+    /** Returns a vault that encrypts for one namespace of a backup. */
+    public SecretVault ofBackup(NamespaceName namespace, ReadView backup) {
         DataKeys.Current key = keys.ofBackup(namespace, backup);
         return new SecretVault(this, (_, _) -> key, stores);
     }
@@ -156,6 +153,21 @@ public final class SecretVault {
         /** Returns the id of the master key that it needs. */
         public String masterKey() {
             return wrapped.masterKey();
+        }
+    }
+
+    /** Returns whether this member can unwrap a key of {@link #DATA_KEYS}. */
+    public boolean canUnwrap(KeyValue stored) {
+        DataKey key = DataKey.read(stored);
+        return canUnwrap(new Sample(key.wrapped(), Value.of(key.context())));
+    }
+
+    public boolean canUnwrap(Sample sample) {
+        try {
+            var _ = wrapping.unwrap(sample.wrapped, sample.context.toBytes());
+            return true;
+        } catch (MasterKeyUnavailableException e) {
+            return false;
         }
     }
 

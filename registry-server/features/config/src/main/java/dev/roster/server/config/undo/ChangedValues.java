@@ -3,6 +3,7 @@ package dev.roster.server.config.undo;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.Setting;
+import dev.roster.server.config.edit.SettingsText;
 import dev.roster.server.config.secret.SecretText;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
 package dev.roster.server.config.undo;
 
+import dev.roster.server.config.ItemUndo;
 import dev.roster.server.config.Publication;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,10 @@ public record UndoOptions(boolean preview, @Nullable Long revision, @Nullable Re
 
     public UndoOptions {
         Publication.checkComment(comment);
+    }
+
+    ItemUndo.Options forItems() {
+        return new ItemUndo.Options(restoreSecrets, enableFlags, conflicts == Resolution.OVERWRITE);
     }
 
     /** What becomes of a conflict. */

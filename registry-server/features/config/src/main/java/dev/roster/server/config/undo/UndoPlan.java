@@ -4,20 +4,20 @@ import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ConfigException.UndoConflictException;
 import dev.roster.server.config.ConfigView;
-import dev.roster.server.config.DisabledFlags;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemHistory.Past;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemUndo;
+import dev.roster.server.config.ItemUndo.Note;
+import dev.roster.server.config.ItemUndo.Reason;
+import dev.roster.server.config.ItemUndo.Text;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
-import dev.roster.server.config.undo.ItemUndo.Text;
-import dev.roster.server.config.undo.Undone.Note;
-import dev.roster.server.config.undo.Undone.Reason;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import java.time.Instant;
@@ -108,7 +108,8 @@ final class UndoPlan {
             throw new UndoConflictException("Item " + item + " was changed by " + last.publishedBy()
                     + " after the preview. Nothing was undone: preview again");
         });
-        return new ItemUndo(item, items.findRelease(item).orElse(null), options, text -> isValid(item, text));
+        return new ItemUndo(item, items.findRelease(item).orElse(null), options.forItems(),
+                text -> isValid(item, text));
     }
 
     private boolean isValid(ItemKey item, Text text) {
@@ -131,20 +132,20 @@ final class UndoPlan {
      */
     private void end(ItemKey item, ItemUndo undo, ItemHistory history, @Nullable Release target, boolean staged) {
         Optional<Release> last = history.lastCurrent().flatMap(entry -> items.findVersion(item, entry.version()));
-        undo.keepFlagsDisabled(Text.of(last.orElse(null)), new DisabledFlags(items, item));
         Release current = items.findRelease(item).orElse(null);
-        undo.keepLastSecrets(Text.of(current),
-                history.releases().map(version -> new Text(version.entry().format(), version.content())).iterator());
+        undo.finish(items);
         Text text = undo.text();
+        // A rollback, which may be drafted for review, keeps what these options take back.
+        boolean plain = !options.restoreSecrets() && !options.enableFlags();
         if (!Objects.equals(text, Text.of(current))) {
             Long version = items.findLast(item).orElseThrow().version();
             if (items.grayVersion(item).isPresent() && !items.isRollingOut(item)) {
                 undo.conflict(Reason.GRAY_RELEASE);
             } else if (text == null) {
                 changes.add(new ItemChange.Delete(item, version, comment));
-            } else if (current != null && target != null && text.equals(Text.of(target))) {
+            } else if (plain && current != null && target != null && text.equals(Text.of(target))) {
                 changes.add(new ItemChange.RollBack(item, version, target.entry().version(), comment));
-            } else if (current == null && text.equals(Text.of(last.orElse(null)))) {
+            } else if (plain && current == null && text.equals(Text.of(last.orElse(null)))) {
                 changes.add(new ItemChange.Undelete(item, version, comment));
             } else {
                 changes.add(repair(item, text));

@@ -1,7 +1,7 @@
 package dev.roster.server.config.undo;
 
 import dev.roster.server.config.ItemDifference;
-import dev.roster.server.config.ItemName;
+import dev.roster.server.config.ItemUndo.Note;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +17,4 @@ import org.jspecify.annotations.Nullable;
  */
 public record Undone(long revision, boolean review, @Nullable Long changeSet, List<ItemDifference> changes,
         List<Note> conflicts,
-        List<Note> kept) {
-
-    /** Something that stays as it is: a property or flag, or without a name the whole item. */
-    public record Note(ItemName item, @Nullable String name, Reason reason) {}
-
-    /** Why something is not undone. */
-    public enum Reason {
-        CHANGED_AGAIN, HISTORY_PRUNED, GRAY_RELEASE, SECRET, DISABLED_FLAG
-    }
-}
+        List<Note> kept) {}

@@ -11,6 +11,7 @@ import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemDifference;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.ItemUndo;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.changeset.ChangeSet;
@@ -117,8 +118,8 @@ public final class Undos {
         UndoPlan plan = new UndoPlan(config, server, releases.judge(view, server),
                 new UndoOptions(false, revision, null, false, false, reason, null), reason);
         items.forEach(item -> plan.revert(item, List.of(config.getRelease(item).entry().version())));
-        List<Undone.Note> blocking = plan.conflicts.stream()
-                .filter(one -> one.reason() != Undone.Reason.SECRET || one.name() == null).toList();
+        List<ItemUndo.Note> blocking = plan.conflicts.stream()
+                .filter(one -> one.reason() != ItemUndo.Reason.SECRET || one.name() == null).toList();
         if (!blocking.isEmpty()) {
             throw new UndoConflictException("A user has to decide about " + named(blocking));
         }
@@ -129,7 +130,7 @@ public final class Undos {
         if (plan.changes.stream().anyMatch(ItemChange.Delete.class::isInstance)) {
             throw new UndoConflictException("It created an item, which an undo would delete");
         }
-        ChangePlan changes = new ChangePlan(server.name(), plan.changes, List.of(), _ -> List.of(),
+        ChangePlan changes = new ChangePlan(server, plan.changes, List.of(), _ -> List.of(),
                 ChangePlan.Size.PARTS)
                 .reviewedAfterwards(NamespaceRules.read(view, items.getFirst().namespace()).reviewRequired()
                         ? new Emergency(server.name(), reason, 0)
@@ -160,6 +161,7 @@ public final class Undos {
                     || ApplicationItems.belongs(item.name().value(), application,
                             name -> ApplicationItems.isApplication(view, namespace, name));
             ConfigView items = new ConfigView(view);
+            items.requireKnown(time);
             List<ItemKey> all = Stream.concat(items.itemKeys(namespace, null, wanted, Integer.MAX_VALUE).stream(),
                     items.deletedItems(namespace, "", null, wanted, Integer.MAX_VALUE - 1).items().stream()
                             .map(ConfigView.ItemPage.Entry::item))
@@ -194,11 +196,11 @@ public final class Undos {
         if (emergency != null) {
             emergency.requireRecent(plan.reach, clock.instant());
         }
-        ChangePlan changes = new ChangePlan(caller.name(), plan.changes, List.of(), _ -> List.of(),
+        ChangePlan changes = new ChangePlan(caller, plan.changes, List.of(), _ -> List.of(),
                 ChangePlan.Size.PARTS)
                 .reviewedAfterwards(emergency);
         List<Release> made = options.preview()
-                ? releases.preview(caller, view, _ -> changes)
+                ? releases.preview(view, _ -> changes)
                 : releases.commit(_ -> changes).stream().map(ConfigReleases.Published::release).toList();
         return new Undone(options.preview() ? view.revision().value() : made.getFirst().entry().revision(), false, null,
                 differences(view, made, true), plan.conflicts, plan.kept);
@@ -227,7 +229,7 @@ public final class Undos {
                 .map(next -> ItemDifference.of(items.findRelease(next.item()).orElse(null), next, immediate)).toList();
     }
 
-    private static String named(List<Undone.Note> conflicts) {
+    private static String named(List<ItemUndo.Note> conflicts) {
         return conflicts.stream().limit(MAX_NAMED)
                 .map(one -> (one.name() == null ? "" : one.name() + " in ") + one.item() + " ("
                         + one.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")")
@@ -235,10 +237,10 @@ public final class Undos {
                 + (conflicts.size() > MAX_NAMED ? " and " + (conflicts.size() - MAX_NAMED) + " more" : "");
     }
 
-    private static UndoConflictException conflicting(List<Undone.Note> conflicts) {
+    private static UndoConflictException conflicting(List<ItemUndo.Note> conflicts) {
         return new UndoConflictException("Nothing was undone, because of conflicts: " + named(conflicts)
                 + ". A preview lists them. "
-                + (conflicts.stream().anyMatch(one -> one.reason() == Undone.Reason.GRAY_RELEASE)
+                + (conflicts.stream().anyMatch(one -> one.reason() == ItemUndo.Reason.GRAY_RELEASE)
                         ? "Abort the gray release, or set conflicts to keep"
                         : "Set conflicts to keep or overwrite"));
     }

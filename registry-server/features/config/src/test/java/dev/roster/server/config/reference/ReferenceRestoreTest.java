@@ -15,14 +15,8 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretVault;
-import dev.roster.server.store.BackupReader.BackupHeader;
-import dev.roster.server.store.BackupWriter;
+import dev.roster.server.fixture.Restores;
 import dev.roster.server.store.DataVersion;
-import dev.roster.server.store.Key;
-import dev.roster.server.store.ReadView;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,16 +130,18 @@ class ReferenceRestoreTest extends ReferenceFixture {
         poll();
     }
 
-    private byte[] backup() throws IOException {
-        ReadView view = local.store.view();
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        BackupWriter.write(new DataOutputStream(bytes), new BackupHeader("a", view.revision(), local.clock.instant()),
-                local.store.dataVersion(), view, local.store.leases(), Key.of("cluster/restore/"));
-        return bytes.toByteArray();
+    private Restores restores() {
+        return new Restores(local.store, local.clock, directory, next -> {
+            NewerValues values = new NewerValues(vault, next.view(), next.present());
+            next.forEach(next.view(), ReferenceValues.ALL, stored -> values.of(stored, next.backupRevision()));
+        });
     }
 
-    private Restoration.RestoreOutcome restore(byte[] backup) throws IOException {
-        return new Restoration(local.store, directory, () -> Long.MAX_VALUE, local.clock, new NewerValues(vault))
-                .receive(new ByteArrayInputStream(backup)).orElseThrow();
+    private byte[] backup() {
+        return restores().backup();
+    }
+
+    private Restoration.RestoreOutcome restore(byte[] backup) {
+        return restores().restore(backup, new Restoration.Options(true, false), () -> directory);
     }
 }

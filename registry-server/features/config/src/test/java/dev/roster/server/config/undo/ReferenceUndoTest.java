@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.ItemUndo;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.format.DocumentFormat;
@@ -45,7 +46,7 @@ class ReferenceUndoTest {
                         Instant.EPOCH, "", 2),
                 LOGIN + "size=2\n", hasStore ? new ReferenceValues(ITEM.secretPlace(), 0, List.of(), "") : null);
         ItemUndo undo = new ItemUndo(ITEM, current,
-                new UndoOptions(false, null, null, restoreSecrets, false, null, null), _ -> true);
+                new UndoOptions(false, null, null, restoreSecrets, false, null, null).forItems(), _ -> true);
         undo.restore(new ItemUndo.Text(DocumentFormat.PROPERTIES, earlier));
         assertThat(undo.conflicts()).isEmpty();
         return undo.text().content();

@@ -3,7 +3,7 @@ package dev.roster.server.config.promotion;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigView;
-import dev.roster.server.config.DisabledFlags;
+import dev.roster.server.config.FlagStops;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
@@ -11,7 +11,6 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
-import dev.roster.server.config.check.KilledFlags;
 import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
@@ -135,15 +134,14 @@ final class PromotionPlan {
     private void put(ItemName item, DocumentFormat format, @Nullable String content, List<Change> stay,
             boolean enableFlags) {
         String next = Objects.requireNonNullElse(content, "");
-        List<String> killed = enableFlags
-                ? List.of()
-                : new DisabledFlags(new ConfigView(space.view), route.target(item)).enabledBy(next);
+        FlagStops stops = FlagStops.of(space.view, route.target(item));
+        List<String> killed = enableFlags ? List.of() : stops.enabledBy(next);
         if (content == null && killed.isEmpty()) {
             space.delete(item);
             return;
         }
         String current = space.stored(route.target(item)).map(Release::content).orElse("");
-        String text = killed.isEmpty() ? next : KilledFlags.of(item.value()).keepDisabled(current, next, killed);
+        String text = stops.keepDisabled(next, killed);
         if (!killed.isEmpty() && text.equals(current)) {
             throw new InvalidArgumentException("items", item,
                     "enableFlags, since it differs only in flags that are disabled in "

@@ -9,6 +9,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
@@ -50,7 +51,7 @@ public final class ApplicationMetadatas {
             Optional<KeyValue> stored = view.find(key);
             ApplicationMetadata before = stored.map(found -> ApplicationMetadata.read(found.value()))
                     .orElse(new ApplicationMetadata(refuse, 0, Map.of()));
-            ApplicationMetadata next = new ApplicationMetadata(refuse, before.number() + 1,
+            ApplicationMetadata next = new ApplicationMetadata(refuse, Numbers.after(view, before.number()),
                     ApplicationMetadata.merge(append ? before.properties() : Map.of(), properties));
             Compare unchanged = Compare.unchanged(key, stored.orElse(null));
             PutKey put = new PutKey(key, next.write()).withoutPrevious();

@@ -11,6 +11,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
@@ -62,14 +63,16 @@ public final class ItemSchemas {
             requireValid(text);
         }
         Key key = CheckKeys.schema(namespace, item);
-        Optional<KeyValue> stored = Outcome.await(store.linearizableView()).find(key);
+        ReadView view = Outcome.await(store.linearizableView());
+        Optional<KeyValue> stored = view.find(key);
         long number = stored.map(found -> read(found.value()).number()).orElse(0L);
         if (number != expectedNumber) {
             throw new CheckMismatchException("the schema of " + item, number);
         }
-        SchemaText next = new SchemaText(text, number + 1);
+        SchemaText next = new SchemaText(text, Numbers.after(view, number));
         Compare unchanged = Compare.unchanged(key, stored.orElse(null));
-        Operation put = put(namespace, item, stored.map(found -> read(found.value())).orElse(new SchemaText("", 0)),
+        Operation put = put(view, namespace, item,
+                stored.map(found -> read(found.value())).orElse(new SchemaText("", 0)),
                 text);
         if (!Outcome.await(store.commit(Txn.when(List.of(unchanged), put))).succeeded()) {
             throw new CheckMismatchException("the schema of " + item, get(caller, namespace, item).number());
@@ -83,10 +86,10 @@ public final class ItemSchemas {
     }
 
     /** Returns the operation that replaces a schema by a valid one, and notes that in the audit log. Checks no access. */
-    public static Operation put(NamespaceName namespace, String item, SchemaText before, String text) {
+    public static Operation put(ReadView view, NamespaceName namespace, String item, SchemaText before, String text) {
         AuditContext.note("schema of " + namespace + "/" + item, describe(before.text()), describe(text));
         return new PutKey(CheckKeys.schema(namespace, item),
-                new ValueWriter(VERSION).text(text).number(before.number() + 1).toValue());
+                new ValueWriter(VERSION).text(text).number(Numbers.after(view, before.number())).toValue());
     }
 
     private static String describe(String text) {

@@ -8,6 +8,7 @@ import dev.roster.server.platform.FairLimit;
 import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -97,7 +98,7 @@ public final class Sessions {
             Txn txn = Txn.of(new PutKey(key, record, lease, false));
             // Who has used up its share still needs a session to read and delete.
             return commit(txn).exceptionallyCompose(failure -> lacksSpace(failure)
-                    ? AuditContext.asStep(caller, "zookeeper.connect", () -> store.commit(txn))
+                    ? AuditContext.asStep(caller, WritePriority.INCIDENT, () -> store.commit(txn))
                     : CompletableFuture.failedFuture(failure))
                     .thenApply(result -> new Session(ticket.id, timeout, key, lease, result.revision()));
         };

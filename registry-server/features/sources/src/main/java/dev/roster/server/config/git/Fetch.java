@@ -4,7 +4,6 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
@@ -79,9 +78,9 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
         return view.find(GitKeys.fetch(namespace)).map(stored -> read(stored.value()));
     }
 
-    /** Returns whether the source was changed, a fetch requested or a backup restored since this one began. */
+    /** Returns whether the source was changed or a fetch requested since this one began. */
     boolean isOutdated(ReadView view, NamespaceName namespace) {
-        return RestoreMark.read(view).revision() > asOf || view.find(GitKeys.request(namespace))
+        return view.find(GitKeys.request(namespace))
                 .filter(request -> request.modified().value() > asOf).isPresent();
     }
 

@@ -144,14 +144,14 @@ public final class GitEdits implements Upstream {
      * edit stores the applied commit again, which would end the wait for confirmation after a restore.
      */
     private static boolean isEditableThoughRejected(ReadView view, NamespaceName namespace, Branch branch) {
-        return hasFailed(view, namespace, branch, Cause.REFUSED) && !GitMark.isRestored(view, namespace);
+        return hasFailed(view, namespace, branch, Cause.REFUSED) && !GitMark.isUnconfirmed(view, namespace);
     }
 
     private static String advice(ReadView view, NamespaceName namespace, Branch branch) {
         if (hasFailed(view, namespace, branch, Cause.UNCONFIRMED)) {
             return "An admin must confirm it first";
         }
-        return hasFailed(view, namespace, branch, Cause.REFUSED) && GitMark.isRestored(view, namespace)
+        return hasFailed(view, namespace, branch, Cause.REFUSED) && GitMark.isUnconfirmed(view, namespace)
                 ? "A backup was restored: push a fix for the rejected commit, and ask an admin to confirm it"
                 : "Try again in a moment, or see the namespace's Git status";
     }

@@ -24,6 +24,7 @@ import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.LargeTxn;
@@ -41,7 +42,6 @@ import dev.roster.server.store.Txn;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -141,7 +141,7 @@ public final class GitFetcher {
                 ReadView now = requireUnchanged(store.view());
                 Optional<AppliedCommit> applied = AppliedCommit.find(now, namespace)
                         .filter(one -> one.location().equals(source.location()));
-                boolean restored = GitMark.isRestored(now, namespace);
+                boolean restored = GitMark.isUnconfirmed(now, namespace);
                 Commit head = branch.head();
                 Optional<AppliedCommit> same = applied.filter(one -> one.commit().id().equals(head.id()));
                 if (same.isPresent() && same.get().complete()) {
@@ -258,11 +258,9 @@ public final class GitFetcher {
             Caller caller = portion.reverts()
                     ? new Caller("(git " + namespace + ")", Role.EDITOR, Caller.Means.NONE, REPOSITORY.address(), null)
                     : REPOSITORY;
-            Map<String, String> target = new HashMap<>(Map.of("namespace", namespace.value(), "commit", head.id()));
-            if (portion.reverts()) {
-                target.put(AuditContext.REVERTS, "true");
-            }
-            AuditContext.Act act = new AuditContext.Act(caller, "config.publish-commit", target, null);
+            AuditContext.Act act = new AuditContext.Act(caller, "config.publish-commit",
+                    Map.of("namespace", namespace.value(), "commit", head.id()), null)
+                    .prioritize(portion.reverts() ? WritePriority.INCIDENT : WritePriority.ORDINARY);
             try {
                 if (!AuditContext.during(act, () -> commit(head, difference))) {
                     throw new OvertakenException();

@@ -5,6 +5,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.GitMismatchException;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigException.NotFollowingException;
+import dev.roster.server.config.FlagStops;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.GrayMark;
@@ -23,6 +24,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
@@ -154,7 +156,7 @@ public final class GitSources {
             String publicKey = settings.location().usesSsh() ? repositories.publicKey(credentials.privateKey()) : "";
             SecretVault.Sealed sealed = credentials.seal(vault, view, namespace);
             GitSource next = new GitSource(settings, publicKey, !credentials.password().isEmpty(),
-                    !credentials.webhookSecret().isEmpty(), sealed.content(), number + 1);
+                    !credentials.webhookSecret().isEmpty(), sealed.content(), Numbers.after(view, number));
             AuditContext.note("repository of " + namespace, describe(before), describe(next));
             compares.addAll(sealed.compares());
             compares.addAll(GitKeys.unchanged(view, GitMark.of(namespace)));
@@ -163,6 +165,8 @@ public final class GitSources {
             if (before == null) {
                 // These were stopped before, and did not come from this repository.
                 operations.add(new DeleteKeys(PendingChange.keys(namespace)).withoutPrevious());
+                operations
+                        .add(GitOverrides.ofStops(view, namespace, set -> FlagStops.of(view, set).inEffect()).store());
             }
             return new Txn(compares, operations, List.of());
         });
@@ -246,12 +250,23 @@ public final class GitSources {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         change(namespace, view -> {
             AuditContext.note("repository of " + namespace, describe(GitSource.get(view, namespace)), describe(null));
-            return Txn.when(GitKeys.unchanged(view, GitMark.of(namespace)), new DeleteKeys(GitMark.of(namespace)),
-                    new DeleteKeys(GitKeys.applied(namespace)), new DeleteKeys(GitKeys.fetch(namespace)),
-                    new DeleteKeys(GitKeys.request(namespace)), new DeleteKeys(GitOverrides.key(namespace)),
-                    new DeleteKeys(KeyRange.prefix(GitKeys.formerFile(namespace, ""))).withoutPrevious(),
-                    new DeleteKeys(GitKeys.files(namespace)).withoutPrevious());
+            return new Txn(GitKeys.unchanged(view, GitMark.of(namespace)), removal(namespace), List.of());
         });
+    }
+
+    private static List<Operation> removal(NamespaceName namespace) {
+        return List.of(new DeleteKeys(GitMark.of(namespace)), new DeleteKeys(GitKeys.applied(namespace)),
+                new DeleteKeys(GitKeys.fetch(namespace)),
+                new DeleteKeys(GitKeys.request(namespace)), new DeleteKeys(GitOverrides.key(namespace)),
+                new DeleteKeys(KeyRange.prefix(GitKeys.formerFile(namespace, ""))).withoutPrevious(),
+                new DeleteKeys(GitKeys.files(namespace)).withoutPrevious());
+    }
+
+    /** Returns the operations that fetch a source again, or remove it if its pushes would bypass a required review. */
+    public static List<Operation> resume(ReadView view, NamespaceName namespace, GitOverrides overrides) {
+        return NamespaceRules.read(view, namespace).reviewRequired()
+                ? removal(namespace)
+                : List.of(Fetch.request(namespace), overrides.store());
     }
 
     private void change(NamespaceName namespace, Function<ReadView, Txn> decision) {

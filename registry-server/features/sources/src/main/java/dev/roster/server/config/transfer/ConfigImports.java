@@ -183,7 +183,7 @@ public final class ConfigImports {
     private Map<ItemKey, String> preview(Caller caller, ReadView view, List<ItemChange> changes) {
         return changes.isEmpty()
                 ? Map.of()
-                : releases.preview(caller, view, _ -> new ChangePlan(caller.name(), changes, List.of(), _ -> List.of(),
+                : releases.preview(view, _ -> new ChangePlan(caller, changes, List.of(), _ -> List.of(),
                         ChangePlan.Size.PARTS).exempt(WriteRules.Exemption.APPROVED))
                         .stream().collect(Collectors.toMap(Release::item, Release::content));
     }
@@ -221,7 +221,7 @@ public final class ConfigImports {
                 if (plan.changes().isEmpty()) {
                     throw new NothingToDoException(labelOnly(view, to, plan, findings));
                 }
-                return new ChangePlan(caller.name(), plan.changes(), conditions(view, to, plan),
+                return new ChangePlan(caller, plan.changes(), conditions(view, to, plan),
                         versions -> Stream.concat(
                                 plan.further(view, reports.reading().source() == ImportSource.ROSTER, versions)
                                         .stream(),

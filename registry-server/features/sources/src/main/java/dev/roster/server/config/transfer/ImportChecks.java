@@ -66,7 +66,7 @@ final class ImportChecks {
 
     /** Returns the operations that store the selected schemas. */
     static List<Operation> schemas(ReadView view, NamespaceName to, Findings findings) {
-        return findings.schemas().entrySet().stream().map(schema -> ItemSchemas.put(to, schema.getKey().value(),
+        return findings.schemas().entrySet().stream().map(schema -> ItemSchemas.put(view, to, schema.getKey().value(),
                 ItemSchemas.read(view, to, schema.getKey().value()), schema.getValue())).toList();
     }
 }

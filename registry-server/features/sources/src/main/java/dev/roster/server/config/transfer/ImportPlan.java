@@ -3,6 +3,7 @@ package dev.roster.server.config.transfer;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigReleases.Published;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.FlagStops;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemDetails;
@@ -95,8 +96,9 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
     static ImportPlan of(ConfigView view, NamespaceName to, Collection<Candidate> candidates, ConflictChoice choice,
             Function<Release, String> marked) {
         List<Step> steps = new ArrayList<>(candidates.size());
-        for (Candidate candidate : candidates) {
-            ItemKey key = new ItemKey(to, candidate.name());
+        for (Candidate found : candidates) {
+            ItemKey key = new ItemKey(to, found.name());
+            Candidate candidate = found.keeping(view.flagStops(key));
             Release release = view.findRelease(key).orElse(null);
             steps.add(new Step(candidate, key, outcome(candidate, release, choice, marked),
                     release == null ? null : release.entry()));
@@ -265,5 +267,14 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
      */
     record Candidate(String entry, ItemName name, Publication publication, ItemDetails details,
             @Nullable String encoding,
-            String takenFor, List<String> specific) {}
+            String takenFor, List<String> specific) {
+        Candidate keeping(FlagStops stops) {
+            List<String> killed = stops.enabledBy(publication.content());
+            return killed.isEmpty()
+                    ? this
+                    : new Candidate(entry, name, publication.with(stops.keepDisabled(publication.content(), killed)),
+                            details, encoding,
+                            takenFor + "; keeps disabled: " + String.join(", ", killed), specific);
+        }
+    }
 }

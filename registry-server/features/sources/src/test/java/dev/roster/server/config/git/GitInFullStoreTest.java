@@ -11,6 +11,8 @@ import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.GitSource.Settings;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
 import dev.roster.server.store.StoreException.StateFullException;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +94,8 @@ class GitInFullStoreTest extends GitFixture {
         full.fetch();
 
         assertThatThrownBy(() -> edit(full, "application", 1, "a: 2")).hasMessageContaining("held back");
-        full.releases.commit(_ -> new ChangePlan("ann", List.of(new ItemChange.RollBack(item("orders"), 2L, 1, null)),
+        full.releases.commit(_ -> new ChangePlan(new Caller("ann", Role.EDITOR, Caller.Means.NONE, "", null),
+                List.of(new ItemChange.RollBack(item("orders"), 2L, 1, null)),
                 List.of(), _ -> List.of()));
 
         assertThat(items()).isEqualTo(Map.of("orders", "a: 1", "application", "a: 1"));

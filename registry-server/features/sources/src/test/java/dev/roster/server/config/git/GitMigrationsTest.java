@@ -122,9 +122,9 @@ class GitMigrationsTest {
 
         assertThat(Migrations.run(local.store)).isEqualTo(4);
 
-        assertThat(GitMark.isRestored(local.store.view(), FULL)).isTrue();
+        assertThat(GitMark.isUnconfirmed(local.store.view(), FULL)).isTrue();
         Outcome.await(local.store.commit(new Txn(List.of(), FULL_COMMIT.store(FULL), List.of())));
-        assertThat(GitMark.isRestored(local.store.view(), FULL)).isFalse();
+        assertThat(GitMark.isUnconfirmed(local.store.view(), FULL)).isFalse();
     }
 
     @Test

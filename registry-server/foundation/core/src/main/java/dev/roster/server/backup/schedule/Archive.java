@@ -70,7 +70,15 @@ public final class Archive {
      * @throws IOException if it could not be stored or verified; no other backup was touched then
      */
     public Added add(TakenBackup taken, Retention retention) throws IOException {
+        return add(taken, retention, false);
+    }
+
+    /** @param requested whether it was not due. Such backups count apart, so that those of an incident delete no scheduled one */
+    Added add(TakenBackup taken, Retention retention, boolean requested) throws IOException {
         KeptBackup added = store(taken);
+        if (requested) {
+            writeNote(taken.name + Listing.REQUESTED, "This backup was taken on request.\n");
+        }
         Files.delete(taken.file);
         List<BackupName> deleted = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
@@ -115,7 +123,7 @@ public final class Archive {
     /** Returns the retained backups whose last verification is oldest. */
     private static List<KeptBackup> longestUnchecked(Listing listing, BackupName added, Retention retention) {
         List<KeptBackup> own = listing.backupsOf(added.cluster());
-        Predicate<BackupName> outdated = retention.outdated(own, added);
+        Predicate<BackupName> outdated = outdated(listing, null, added, retention);
         return own.stream().filter(KeptBackup::isVerified)
                 .filter(backup -> !backup.name().equals(added) && !outdated.test(backup.name()))
                 .sorted(Comparator.comparing((KeptBackup backup) -> Objects.requireNonNull(backup.checked()))
@@ -141,10 +149,16 @@ public final class Archive {
     }
 
     /** @param damaged a backup that does not count, although the listing shows it as verified */
+    private static Predicate<BackupName> outdated(Listing listing, @Nullable BackupName damaged, BackupName added,
+            Retention retention) {
+        Predicate<BackupName> alike = name -> listing.isRequested(name) == listing.isRequested(added);
+        return alike.and(retention.outdated(listing.backupsOf(added.cluster()).stream()
+                .filter(backup -> alike.test(backup.name()) && !backup.name().equals(damaged)).toList(), added));
+    }
+
     private void prune(Listing listing, @Nullable BackupName damaged, BackupName added, Retention retention,
             List<BackupName> deleted) throws IOException {
-        Predicate<BackupName> outdated = retention.outdated(listing.backupsOf(added.cluster()).stream()
-                .filter(backup -> !backup.name().equals(damaged)).toList(), added);
+        Predicate<BackupName> outdated = outdated(listing, damaged, added, retention);
         for (BackupName name : listing.namesOf(added.cluster())) {
             boolean whole = listing.find(name).isPresent();
             if (outdated.test(name) || (!whole && name.time().isBefore(added.time().minus(ABANDONED_AFTER)))) {

@@ -49,11 +49,11 @@ public final class BackupRunner {
      *
      * @param failures how many have failed in a row before
      */
-    Run run(Archive archive, Retention retention, String cluster, String member, int failures) {
+    Run run(Archive archive, Retention retention, String cluster, String member, int failures, boolean requested) {
         Instant began = clock.instant();
         Archive.Added added;
         try (Draft draft = bench.draft(stateBytes.getAsLong())) {
-            added = archive.add(TakenBackup.of(backups.begin(), cluster, draft.path()), retention);
+            added = archive.add(TakenBackup.of(backups.begin(), cluster, draft.path()), retention, requested);
         } catch (IOException | RuntimeException e) {
             // Whatever the failure, it must be reported and retried.
             String why = Archive.explain(e);

@@ -187,7 +187,8 @@ public final class BackupScheduler {
         Run before = own().lastRun();
         Run run = null;
         try {
-            run = runner.run(archive, plan.retention(), id, member, before == null ? 0 : before.failures());
+            run = runner.run(archive, plan.retention(), id, member, before == null ? 0 : before.failures(),
+                    plan.schedule() != null && !isDue());
             if (run.backup() != null) {
                 list(id);
             }

@@ -19,8 +19,12 @@ final class Listing {
     /** Suffix of the file that records why a later verification failed. */
     static final String DAMAGE = ".damaged";
 
+    /** Suffix of the file that marks a backup as taken on request. */
+    static final String REQUESTED = ".requested";
+
     /** In deletion order: the receipt goes first, so a backup stops counting before it is deleted. */
-    private static final List<String> ENDINGS = List.of(RECEIPT, "", DAMAGE, Storage.PARTIAL, RECEIPT + Storage.PARTIAL,
+    private static final List<String> ENDINGS = List.of(RECEIPT, "", DAMAGE, REQUESTED, Storage.PARTIAL,
+            REQUESTED + Storage.PARTIAL, RECEIPT + Storage.PARTIAL,
             DAMAGE + Storage.PARTIAL);
 
     private final NavigableMap<BackupName, Map<String, StoredFile>> files = new TreeMap<>(Comparator.reverseOrder());
@@ -44,6 +48,10 @@ final class Listing {
     /** Returns the backups of a cluster, the newest first. */
     List<KeptBackup> backupsOf(String cluster) {
         return backups().stream().filter(backup -> backup.name().cluster().equals(cluster)).toList();
+    }
+
+    boolean isRequested(BackupName name) {
+        return files.getOrDefault(name, Map.of()).containsKey(REQUESTED);
     }
 
     /** Also empty if only leftover files exist. */

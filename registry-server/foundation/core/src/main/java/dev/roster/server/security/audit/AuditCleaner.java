@@ -17,29 +17,30 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * Drops the oldest entries when the chain is too long or they are too old, and records that in an entry.
  *
- * <p>Any client that may register instances can create thousands of entries, which must not push out admin actions.
+ * <p>Any application can create thousands of entries, which must not push out those of people.
  * Those are carried forward: appended again under a new number while the others are dropped. The chain stays gapless,
  * so every release can verify it. Not thread-safe.
  */
 final class AuditCleaner {
 
-    /** High-volume actions of applications, which some sites run with an admin token. */
-    private static final Set<String> MASS = Set.of("instance.register", "instance.deregister");
+    /** High-volume actions of applications, which some sites run with a user's token. */
+    private static final Pattern MASS = Pattern.compile("instance\\.(de)?register|key\\..*");
 
     /** Approximate limits on what one transaction carries forward; a command may have 2 MB. */
     private static final int CARRIED_AT_ONCE = 200;
@@ -68,8 +69,8 @@ final class AuditCleaner {
     /** Cached counts per {@link #READ_AT_ONCE} entries, keyed by the last entry's number. */
     private final NavigableMap<Long, Counted> counted = new TreeMap<>();
 
-    /** The number of admin entries in a stretch of the chain; valid while the chain contains {@code last}. */
-    private record Counted(AuditMark last, long ofAdmins) {}
+    /** The entries of people, and of the admins among them, in a stretch of the chain; valid while the chain contains {@code last}. */
+    private record Counted(AuditMark last, long ofPeople, long ofAdmins) {}
 
     AuditCleaner(Store store, AuditWriter writer, AuditPolicy policy, BooleanSupplier tooLarge, InstantSource clock) {
         this.tooLarge = tooLarge;
@@ -87,6 +88,9 @@ final class AuditCleaner {
 
         /** Admin actions, when there are too many other entries. */
         OF_ADMINS,
+
+        /** The actions of people, when there are too many of applications. */
+        OF_PEOPLE,
 
         /** All unexpired entries, when a later one in the chain has expired. */
         YOUNG
@@ -184,13 +188,20 @@ final class AuditCleaner {
     private static boolean isKept(AuditLink link, Cut cut) {
         return switch (cut.kept()) {
             case NONE -> false;
-            case OF_ADMINS -> isOfAdmin(link);
+            case OF_ADMINS -> roleOfPerson(link).equals(Role.ADMIN.label());
+            case OF_PEOPLE -> isPerson(roleOfPerson(link));
             case YOUNG -> true;
         };
     }
 
-    private static boolean isOfAdmin(AuditLink link) {
-        return AuditEntry.hasRole(link.canonical(), Role.ADMIN) && !MASS.contains(link.entry().action());
+    /** Returns an empty text for the entry of an application, of a job, or of a program with a user's token. */
+    private static String roleOfPerson(AuditLink link) {
+        String role = AuditEntry.roleOfUser(link.canonical());
+        return isPerson(role) && !MASS.matcher(link.entry().action()).matches() ? role : "";
+    }
+
+    private static boolean isPerson(String role) {
+        return !role.isEmpty() && !role.equals(Role.APPLICATION.label());
     }
 
     /** Decides what to drop. If the chain is too long, drops an extra tenth so that this runs seldom. */
@@ -206,14 +217,20 @@ final class AuditCleaner {
         }
         long tooMany = chain.end().number() - chain.dropped().number() - policy.maxEntries();
         if (tooMany > 0) {
-            long ofAdmins = countOfAdmins(view, first, last);
+            Counted count = count(view, first, last);
+            // What is carried forward must leave room, or the log would be rewritten all the time.
+            Kept kept = count.ofPeople * 4 <= policy.maxEntries() * 3
+                    ? Kept.OF_PEOPLE
+                    : count.ofAdmins * 2 <= policy.maxEntries() ? Kept.OF_ADMINS : Kept.NONE;
             return cut(view, Math.min(last, first - 1 + tooMany + policy.maxEntries() / 10),
-                    ofAdmins * 2 <= policy.maxEntries() ? Kept.OF_ADMINS : Kept.NONE);
+                    kept);
         }
         if (last - first > DROPPED_FOR_ROOM && tooLarge.getAsBoolean()) {
-            // Entries of admins go only if there are hardly any others.
-            long others = last - first - countOfAdmins(view, first, last);
-            return cut(view, first - 1 + DROPPED_FOR_ROOM, others > DROPPED_FOR_ROOM ? Kept.OF_ADMINS : Kept.NONE);
+            // Entries of people, and then those of admins, go only if there are hardly any others.
+            Counted count = count(view, first, last);
+            long most = last - first - DROPPED_FOR_ROOM;
+            return cut(view, first - 1 + DROPPED_FOR_ROOM,
+                    count.ofPeople < most ? Kept.OF_PEOPLE : count.ofAdmins < most ? Kept.OF_ADMINS : Kept.NONE);
         }
         if (clock.instant().isBefore(nextLook)) {
             return Optional.empty();
@@ -228,21 +245,23 @@ final class AuditCleaner {
     }
 
     /** A full log is counted after every tenth of new entries, so the counts of complete stretches are cached. */
-    private long countOfAdmins(ReadView view, long first, long last) {
+    private Counted count(ReadView view, long first, long last) {
         counted.headMap(first).clear();
-        long count = 0;
+        Counted count = new Counted(AuditMark.START, 0, 0);
         for (long from = first; from <= last;) {
             long to = Math.min(last, Math.ceilDiv(from, READ_AT_ONCE) * READ_AT_ONCE);
             boolean isWhole = to - from + 1 == READ_AT_ONCE;
             AuditMark mark = link(view, to).map(AuditLink::mark).orElse(AuditMark.START);
             Counted known = isWhole ? counted.get(to) : null;
             if (known == null || !known.last().equals(mark)) {
-                known = new Counted(mark, links(view, from, to).filter(AuditCleaner::isOfAdmin).count());
+                List<String> roles = links(view, from, to).map(AuditCleaner::roleOfPerson)
+                        .filter(AuditCleaner::isPerson).toList();
+                known = new Counted(mark, roles.size(), Collections.frequency(roles, Role.ADMIN.label()));
             }
             if (isWhole) {
                 counted.put(to, known);
             }
-            count += known.ofAdmins();
+            count = new Counted(mark, count.ofPeople + known.ofPeople, count.ofAdmins + known.ofAdmins);
             from = to + 1;
         }
         return count;

@@ -1,7 +1,8 @@
 package dev.roster.server.security.audit;
 
 import dev.roster.server.security.AuditSink.AuditChange;
-import dev.roster.server.security.Role;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
@@ -44,6 +45,9 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
 
     /** The target key for the original time of a carried-forward entry; sorts before all real target names. */
     private static final String MADE_AT = "(at)";
+
+    /** The target key for a priority above the ordinary, by which other members count the write. It is not shown. */
+    private static final String PRIORITY = "(priority)";
 
     private static final int MAX_TARGETS = 20;
 
@@ -93,16 +97,29 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
         return with(now, marked);
     }
 
-    /** Undoes {@code carriedOn}; returns other entries unchanged. */
-    AuditEntry asMade() {
-        String madeAt = target.get(MADE_AT);
-        if (madeAt == null) {
+    AuditEntry withPriority(WritePriority priority) {
+        if (priority == WritePriority.ORDINARY) {
             return this;
         }
+        Map<String, String> marked = new TreeMap<>(target);
+        marked.put(PRIORITY, priority.name());
+        return with(at, marked);
+    }
+
+    /** Returns the priority of the write that it was {@linkplain #storedAs stored with}. */
+    public WritePriority priority() {
+        return WritePriority.valueOf(target.getOrDefault(PRIORITY, WritePriority.ORDINARY.name()));
+    }
+
+    /** Undoes {@code carriedOn} and {@code withPriority}. */
+    AuditEntry asMade() {
+        String madeAt = target.get(MADE_AT);
         Map<String, String> unmarked = new TreeMap<>(target);
-        unmarked.remove(MADE_AT);
+        if (!unmarked.keySet().removeAll(List.of(MADE_AT, PRIORITY))) {
+            return this;
+        }
         try {
-            return with(Instant.parse(madeAt), unmarked);
+            return with(madeAt == null ? at : Instant.parse(madeAt), unmarked);
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("the time " + madeAt + " is none", e);
         }
@@ -126,13 +143,12 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
         return writer.toBytes();
     }
 
-    /** Returns whether an encoded entry has this role, without decoding the rest of it. */
-    static boolean hasRole(Value canonical, Role role) {
+    /** Returns the role of the user of an encoded entry, without decoding the rest of it; empty for anyone but a user. */
+    static String roleOfUser(Value canonical) {
         ValueReader reader = new ValueReader(canonical, VERSION);
         reader.instant("at");
         reader.text("member");
-        reader.text("caller");
-        return reader.flag("known") && reader.text("role").equals(role.label());
+        return !Caller.isApplication(reader.text("caller")) && reader.flag("known") ? reader.text("role") : "";
     }
 
     /** Decodes the canonical encoding. */

@@ -39,7 +39,7 @@ public final class AuditWriter implements AuditStamp {
 
     @Override
     public Operation of(AuditContext.Act act) {
-        return put(entry(Deed.of(act, AuditLog.DONE))).withoutPrevious();
+        return put(entry(Deed.of(act, AuditLog.DONE)).withPriority(act.priority())).withoutPrevious();
     }
 
     /** Returns an entry with the current time. */

@@ -53,7 +53,7 @@ class ArchiveTest {
 
         Path file = kept.folder.resolve(name.toString());
         assertThat(name.toString()).matches("roster-\\d{8}T\\d{6}\\.\\d{3}Z-5f0c2a9e41b7-r1\\.backup");
-        assertThat(BackupFile.check(file).contents().keys()).isOne();
+        assertThat(BackupFile.check(file).contents().keys()).as("the day and the lineage").isEqualTo(2);
         assertThat(kept.folder.resolve(name + ".sha256")).hasContent(Fingerprint.ofBytes(file) + "  " + name);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kept.folder))).isEqualTo("rwx------");
@@ -76,6 +76,16 @@ class ArchiveTest {
         assertThat(third.deleted()).containsExactly(first);
         assertThat(names()).containsExactly(third.backup().name(), second, foreign);
         assertThat(kept.files()).containsAll(others).hasSize(others.size() + 6);
+    }
+
+    @Test
+    void countsBackupsOnRequestApartFromScheduledOnes() throws IOException {
+        BackupName nightly = add(1);
+        kept.archive.add(kept.take(TestArchive.CLUSTER), ONE, true);
+        BackupName requested = kept.archive.add(kept.take(TestArchive.CLUSTER), ONE, true).backup().name();
+
+        assertThat(names()).containsExactly(requested, nightly);
+        assertThat(kept.files()).hasSize(5);
     }
 
     @Test

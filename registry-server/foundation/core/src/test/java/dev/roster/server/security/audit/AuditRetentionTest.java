@@ -3,11 +3,16 @@ package dev.roster.server.security.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.fixture.Callers;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.audit.AuditSealer.AuditPolicy;
 import dev.roster.server.security.audit.AuditTrail.AuditQuery;
 import dev.roster.server.security.audit.AuditTrail.AuditVerdict;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +104,26 @@ class AuditRetentionTest extends AuditFixture {
         });
         assertThat(find(new AuditQuery("the-admin", "config.", null, null, null, null))).hasSize(1);
         assertThat(entries()).hasSizeLessThanOrEqualTo(101);
+        assertThat(verify().flaw()).isNull();
+    }
+
+    @Test
+    void carriesOnWhatPeopleDidWhenApplicationsFloodTheLog() {
+        AuditSealer strict = sealer(new AuditPolicy(100, Duration.ofDays(30)));
+        put(1);
+        for (int i = 1; i <= 1300; i++) {
+            AuditContext.Act act = AuditContext.begin(Callers.of(Role.APPLICATION), "lock.take",
+                    Map.of("name", "n" + i), "r1");
+            Outcome.await(store.commit(Txn.of(new PutKey(THING, Value.EMPTY))));
+            log.record(act, AuditLog.DONE);
+            AuditContext.end();
+            if (i % 70 == 0) {
+                strict.round();
+            }
+        }
+
+        assertThat(find(new AuditQuery("the-editor", null, null, null, null, null))).singleElement()
+                .matches(number -> number > 1000);
         assertThat(verify().flaw()).isNull();
     }
 

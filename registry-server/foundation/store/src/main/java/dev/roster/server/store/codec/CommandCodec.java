@@ -20,7 +20,7 @@ import java.util.function.Function;
 public final class CommandCodec {
 
     /** Newest version of the content of all three forms. */
-    private static final int FORMAT = 6;
+    private static final int FORMAT = 7;
 
     private CommandCodec() {}
 

@@ -1,5 +1,6 @@
 package dev.roster.server.store.codec;
 
+import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Command.ExpireLeases;
@@ -7,18 +8,17 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.Command.RevokeLeases;
-import dev.roster.server.store.Command;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.QueryKeys;
 import dev.roster.server.store.Operation.ReadKeys;
 import dev.roster.server.store.Operation.UpdateKey;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.TxnLeases;
@@ -52,6 +52,9 @@ final class CommandFields {
     /** Since version 6. */
     private static final int TXN_WITH_LEASES = 9;
 
+    /** Since version 7. */
+    private static final int RESTORE_KEEPING = 10;
+
     private static final int PUT_KEY = 1;
     private static final int DELETE_KEYS = 2;
     private static final int READ_KEYS = 3;
@@ -75,7 +78,7 @@ final class CommandFields {
             case Txn txn when !txn.leases().isEmpty() -> 6;
             case Txn txn -> isNewer(txn.then()) || isNewer(txn.otherwise()) ? 2 : 1;
             case GrantLease _,RevokeLeases _,Compact _ -> 1;
-            case Restore _ -> 2;
+            case Restore restore -> restore.kept().isEmpty() && restore.conditions().isEmpty() ? 2 : 7;
             case ExpireLeases _ -> 3;
             case CommitParts _ -> 4;
             case RaiseDataVersion _ -> 5;
@@ -106,8 +109,7 @@ final class CommandFields {
             case RevokeLeases revoke -> writeLeases(writer.octet(REVOKE_LEASES), revoke.ids());
             case ExpireLeases expire -> writeLeases(writer.octet(EXPIRE_LEASES).number(expire.term()), expire.ids());
             case Compact compact -> writer.octet(COMPACT).number(compact.revision().value());
-            case Restore restore -> writer.octet(RESTORE).key(restore.parts()).flag(restore.ontoEmpty())
-                    .key(restore.mark().key()).value(restore.mark().value());
+            case Restore restore -> writeRestore(writer, restore);
             case CommitParts commit -> writer.octet(COMMIT_PARTS).key(commit.parts()).number(commit.count());
             case RaiseDataVersion raise -> writer.octet(RAISE_DATA_VERSION).number(raise.version().number());
         }
@@ -123,12 +125,33 @@ final class CommandFields {
             case REVOKE_LEASES -> new RevokeLeases(readLeases(reader));
             case EXPIRE_LEASES -> new ExpireLeases(reader.number("term"), readLeases(reader));
             case COMPACT -> new Compact(new Revision(reader.number("revision")));
-            case RESTORE -> new Restore(reader.key("parts"), reader.flag("onto an empty store"),
-                    new PutKey(reader.key("mark"), reader.value("mark")));
+            case RESTORE, RESTORE_KEEPING -> readRestore(reader, kind == RESTORE_KEEPING);
             case COMMIT_PARTS -> new CommitParts(reader.key("parts"), readLimit(reader));
             case RAISE_DATA_VERSION -> new RaiseDataVersion(new DataVersion(readLimit(reader)));
-            default -> throw reader.damaged("kind of command", start, "is " + kind + ", expected 1 to 9");
+            default -> throw reader.damaged("kind of command", start, "is " + kind + ", expected 1 to 10");
         };
+    }
+
+    private static void writeRestore(ValueWriter writer, Restore restore) {
+        boolean keeps = versionOf(restore) > 2;
+        writer.octet(keeps ? RESTORE_KEEPING : RESTORE).key(restore.parts()).flag(restore.ontoEmpty())
+                .key(restore.mark().key()).value(restore.mark().value());
+        if (keeps) {
+            writer.count(restore.kept().size());
+            restore.kept().forEach(range -> writeRange(writer, range));
+            writeCompares(writer, restore.conditions());
+        }
+    }
+
+    private static Restore readRestore(ValueReader reader, boolean keeps) {
+        Key parts = reader.key("parts");
+        boolean ontoEmpty = reader.flag("onto an empty store");
+        PutKey mark = new PutKey(reader.key("mark"), reader.value("mark"));
+        List<KeyRange> kept = new ArrayList<>();
+        for (int left = keeps ? reader.count("kept") : 0; left > 0; left--) {
+            kept.add(readRange(reader));
+        }
+        return new Restore(parts, ontoEmpty, mark, kept, keeps ? readCompares(reader) : List.of());
     }
 
     private static void writeLeases(ValueWriter writer, List<LeaseId> ids) {
@@ -164,8 +187,7 @@ final class CommandFields {
     }
 
     private static void writeTxn(ValueWriter writer, Txn txn) {
-        writer.count(txn.compares().size());
-        txn.compares().forEach(compare -> writeCompare(writer, compare));
+        writeCompares(writer, txn.compares());
         writeOperations(writer, txn.then());
         writeOperations(writer, txn.otherwise());
     }
@@ -174,11 +196,20 @@ final class CommandFields {
         if (depth > Txn.MAX_DEPTH) {
             throw reader.damaged("transaction", reader.offset(), "is nested more than " + Txn.MAX_DEPTH + " deep");
         }
+        return new Txn(readCompares(reader), readOperations(reader, depth), readOperations(reader, depth));
+    }
+
+    private static void writeCompares(ValueWriter writer, List<Compare> compares) {
+        writer.count(compares.size());
+        compares.forEach(compare -> writeCompare(writer, compare));
+    }
+
+    private static List<Compare> readCompares(ValueReader reader) {
         List<Compare> compares = new ArrayList<>();
         for (int left = reader.count("compares"); left > 0; left--) {
             compares.add(readCompare(reader));
         }
-        return new Txn(compares, readOperations(reader, depth), readOperations(reader, depth));
+        return compares;
     }
 
     private static void writeCompare(ValueWriter writer, Compare compare) {

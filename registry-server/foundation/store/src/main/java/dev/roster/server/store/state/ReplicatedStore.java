@@ -20,6 +20,7 @@ import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.RevisionCause;
+import dev.roster.server.store.StateDraft;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.Txn;
@@ -145,6 +146,11 @@ public final class ReplicatedStore implements Store {
         return version.isAfter(machine.dataVersion())
                 ? replicator.agreeOn(version, withoutSilent)
                 : CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public StateDraft draft(Revision revision) {
+        return new DraftContents(revision);
     }
 
     @Override

@@ -48,6 +48,9 @@ final class RestoreRun {
         if (command.ontoEmpty()) {
             checkEmpty();
         }
+        if (!CompareCheck.allHold(present.keys, command.conditions(), present.revision().value())) {
+            throw new InvalidCommandException("conditions", "not met", "a state that has not changed");
+        }
         try {
             // The header says at which revision the contents begin, so the whole is checked first and then loaded.
             BackupReader.Contents backup = BackupReader.read(new Parts(), BackupReader.Sink.NONE);
@@ -59,13 +62,28 @@ final class RestoreRun {
             Contents contents = new Contents(limits, new Revision(next));
             contents.judgeIn(present.judgingTerm());
             contents.agreeOn(present.dataVersion());
-            BackupReader.read(new Parts(), new Loader(contents, present));
+            Loader loader = new Loader(contents, present);
+            BackupReader.read(new Parts(), loader);
+            command.kept().forEach(range -> keep(range, loader));
             PutKey mark = command.mark();
             RevisionWriter.load(contents, mark.key(), mark.value(), contents.revision(), contents.revision(), 1,
                     LeaseId.NONE);
             return new Replacement(contents, backup.header());
         } catch (CorruptStateException | IOException e) {
             throw new InvalidCommandException("parts", "damaged: " + e.getMessage(), "a whole backup");
+        }
+    }
+
+    private void keep(KeyRange range, Loader loader) {
+        for (KeyChain chain : present.keys.in(range)) {
+            KeyValue kept = chain.newest().current;
+            if (kept != null && loader.contents.keys.find(kept.key()) == null) {
+                LeaseTable.Holding holding = present.leases.find(kept.lease());
+                if (holding != null && loader.contents.leases.find(kept.lease()) == null) {
+                    loader.lease(kept.lease(), holding.lease.ttl());
+                }
+                loader.key(kept);
+            }
         }
     }
 

@@ -178,6 +178,12 @@ class CommandCodecTest {
     }
 
     @Test
+    void writesAndReadsTheBytesOfVersion7() {
+        Golden.check("command-v7-0", CommandCodec.encodeCommand(Samples.restoreKeeping()));
+        assertThat(CommandCodec.decodeCommand(Golden.bytes("command-v7-0"))).isEqualTo(Samples.restoreKeeping());
+    }
+
+    @Test
     void refusesKindsOfVersion2InVersion1() {
         byte[] content = CommandCodec.encodeCommand(Samples.txnOfVersion2());
         byte[] older = Arrays.copyOfRange(content, HEADER_BYTES, content.length);
@@ -227,10 +233,10 @@ class CommandCodecTest {
                 .hasMessage("kind is 0x42, expected 0x43 for COMMAND, at offset 0");
         assertThatThrownBy(() -> CommandCodec.decodeBatch(Arrays.copyOf(batch, 30)))
                 .hasMessage("BATCH has a length of " + (batch.length - HEADER_BYTES) + ", but 21 bytes, at offset 1");
-        assertThatThrownBy(() -> CommandCodec.decodeCommand(sealed((byte) 'C', new byte[]{7, 1})))
-                .hasMessage("version is 7, expected 1 to 6, at offset 0");
-        assertThatThrownBy(() -> CommandCodec.decodeCommand(sealed((byte) 'C', new byte[]{1, 10})))
-                .hasMessage("kind of command is 10, expected 1 to 9, at offset 1");
+        assertThatThrownBy(() -> CommandCodec.decodeCommand(sealed((byte) 'C', new byte[]{8, 1})))
+                .hasMessage("version is 8, expected 1 to 7, at offset 0");
+        assertThatThrownBy(() -> CommandCodec.decodeCommand(sealed((byte) 'C', new byte[]{1, 11})))
+                .hasMessage("kind of command is 11, expected 1 to 10, at offset 1");
     }
 
     @Test

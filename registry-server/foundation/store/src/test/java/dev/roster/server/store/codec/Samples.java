@@ -106,6 +106,12 @@ final class Samples {
         return new RaiseDataVersion(new DataVersion(2));
     }
 
+    /** A command that came with version 7. */
+    static Restore restoreKeeping() {
+        return new Restore(Key.of("restore/part/"), false, new PutKey(Key.of("restore/done"), Value.of("7-0badcafe")),
+                List.of(KeyRange.prefix("security/")), List.of(Compare.absent(KEY)));
+    }
+
     /** The result of a restoration. */
     static Restored restored() {
         return new Restored(new BackupHeader("m1, m2", new Revision(7), Instant.ofEpochSecond(1_795_000_000, 5)),

@@ -17,6 +17,7 @@ import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.Response;
+import dev.roster.server.security.WritePriority;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,8 @@ final class KeysHandler {
     private static final Operation GET = Operation.read("v2.get");
     private static final Operation WATCH = Operation.read("v2.watch").lasting();
     private static final Operation PUT = Operation.write("v2.put", "key.put");
-    private static final Operation DELETE = Operation.write("v2.delete", "key.delete");
+    private static final Operation DELETE = Operation.write("v2.delete", "key.delete")
+            .prioritized(WritePriority.INCIDENT);
     private static final Operation DELETE_RECURSIVELY = Operation.audited("v2.delete-recursively", "key.delete-range")
             .needs(Tree.WRITE);
 

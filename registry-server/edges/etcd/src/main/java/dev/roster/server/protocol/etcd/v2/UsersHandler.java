@@ -9,6 +9,7 @@ import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,8 +23,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class UsersHandler {
 
     private static final Operation GET = Operation.read("v2.user-get").needs(Role.ADMIN);
-    private static final Operation PUT = Calls.administration("v2.user-put", "user.put");
-    private static final Operation DELETE = Calls.administration("v2.user-delete", "user.delete");
+    private static final Operation PUT = Calls.administration("v2.user-put", "user.put")
+            .prioritized(WritePriority.ACCESS);
+    private static final Operation DELETE = Calls.administration("v2.user-delete", "user.delete")
+            .prioritized(WritePriority.ACCESS);
     private static final Operation STATUS = Operation.read("v2.auth-status").open();
     private static final Operation ENABLE = Calls.administration("v2.auth-switch", "auth.enable");
     private static final Operation DISABLE = Calls.administration("v2.auth-switch", "auth.disable");

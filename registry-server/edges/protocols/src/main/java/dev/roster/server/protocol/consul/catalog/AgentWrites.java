@@ -21,6 +21,7 @@ import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,7 +56,9 @@ final class AgentWrites {
                 Endpoint.of("PUT", "/v1/agent/service/register",
                         Operation.write("agent.service.register", "instance.register"), this::register)
                         .about(request -> AuditTarget.of(request, Map.of("service", "Name", "id", "ID"))),
-                put("service/deregister/", Operation.write("agent.service.deregister", "instance.deregister"),
+                put("service/deregister/",
+                        Operation.write("agent.service.deregister", "instance.deregister")
+                                .prioritized(WritePriority.INCIDENT),
                         this::deregister).about(AuditTarget::ofPath),
                 put("service/maintenance/",
                         Operation.audited("agent.service.maintenance", "instance.maintenance").needs(Role.APPLICATION),

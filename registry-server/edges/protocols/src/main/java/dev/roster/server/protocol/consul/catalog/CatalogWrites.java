@@ -14,6 +14,7 @@ import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,8 @@ final class CatalogWrites {
                 Endpoint.of("PUT", "/v1/catalog/register", Operation.write("catalog.register", "instance.register"),
                         this::register).about(request -> AuditTarget.of(request, target)),
                 Endpoint.of("PUT", "/v1/catalog/deregister",
-                        Operation.audited("catalog.deregister", "instance.deregister").needs(Role.APPLICATION),
+                        Operation.audited("catalog.deregister", "instance.deregister")
+                                .prioritized(WritePriority.INCIDENT).needs(Role.APPLICATION),
                         this::deregister).about(request -> AuditTarget.of(request, target)));
     }
 

@@ -63,7 +63,10 @@ public final class DefinitionFolder {
                     .collect(Collectors.toSet());
             registrar.current(CALLER).withAlias(ConsulTraits.PROTOCOL, DeclaredService.FILE).stream()
                     .map(RegisteredInstance::key).filter(key -> !kept.contains(key))
-                    .forEach(key -> audited("instance.deregister", key, () -> registrar.deregister(CALLER, key)));
+                    .forEach(key -> audited("instance.deregister", key, () -> {
+                        AuditContext.handlesIncident();
+                        registrar.deregister(CALLER, key);
+                    }));
         } catch (IOException | UncheckedIOException e) {
             report(List.of(folder + " cannot be read, so its services stay as they are: " + e), List.of());
         }

@@ -19,6 +19,7 @@ import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.WritePriority;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,8 +37,10 @@ public final class KvEndpoints {
 
     private static final Operation GET = Operation.read("kv.get");
     private static final Operation PUT = Operation.write("kv.put", "key.put");
-    private static final Operation DELETE = Operation.write("kv.delete", "key.delete").blocking();
+    private static final Operation DELETE = Operation.write("kv.delete", "key.delete")
+            .prioritized(WritePriority.INCIDENT).blocking();
     private static final Operation DELETE_TREE = Operation.audited("kv.delete-tree", "key.delete-prefix")
+            .prioritized(WritePriority.INCIDENT)
             .needs(Tree.WRITE).blocking();
 
     private final Entries entries;

@@ -14,6 +14,7 @@ import dev.roster.server.protocol.nacos.Request;
 import dev.roster.server.protocol.nacos.Responses;
 import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.WritePriority;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and stops betas in the open API. Thread-safe. */
 final class BetaEndpoints {
-    static final Operation STOP = Operation.audited("config.stop-beta", "config.gray-release-action").blocking();
+    static final Operation STOP = Operation.audited("config.stop-beta", "config.gray-release-action")
+            .prioritized(WritePriority.INCIDENT).blocking();
 
     private static final String V3 = "/v3/admin/cs/config/beta";
 

@@ -24,6 +24,7 @@ import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collection;
@@ -48,7 +49,8 @@ final class Configs {
     static final Operation GET = Operation.read("config.get");
     static final Operation LISTEN = Operation.read("config.listen");
     static final Operation PUBLISH = Operation.audited("config.publish", "config.publish").blocking();
-    static final Operation REMOVE = Operation.audited("config.remove", "config.delete").blocking();
+    static final Operation REMOVE = Operation.audited("config.remove", "config.delete")
+            .prioritized(WritePriority.MAKING_ROOM).blocking();
 
     static final String NOT_FOUND = "config data not exist";
     static final String CAS_FAILED = "The content has another md5 than casMd5; get it again";

@@ -21,6 +21,7 @@ import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.WritePriority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Instances in the open API, which is also all that clients of Nacos 1 use. */
 public final class InstanceEndpoints implements Calls {
     static final Operation REGISTER = Operation.write("instance.register", "instance.register").blocking();
-    static final Operation DEREGISTER = Operation.write("instance.deregister", "instance.deregister").blocking();
+    static final Operation DEREGISTER = Operation.write("instance.deregister", "instance.deregister")
+            .prioritized(WritePriority.INCIDENT).blocking();
     static final Operation LIST = Operation.read("instance.list");
 
     private static final Operation UPDATE = Operation.audited("instance.update", "instance.change")

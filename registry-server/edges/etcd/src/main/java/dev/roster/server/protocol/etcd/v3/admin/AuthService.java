@@ -36,6 +36,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Credentials;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Tickets;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import io.grpc.Status;
@@ -91,14 +92,16 @@ public final class AuthService implements EtcdService {
                                 (caller, request) -> roleNames(users.rolesOf(caller, request.getName()))),
                 call("UserAdd", "user/add", UserAddRequest.getDefaultInstance())
                         .about(request -> Map.of("user", request.getName()))
-                        .blocking(changing("auth.user-add", "user.put"), done(this::addUser)),
+                        .blocking(changing("auth.user-add", "user.put").prioritized(WritePriority.ACCESS),
+                                done(this::addUser)),
                 call("UserDelete", "user/delete", NameRequest.getDefaultInstance())
                         .about(request -> Map.of("user", request.getName()))
-                        .blocking(changing("auth.user-delete", "user.delete"),
+                        .blocking(changing("auth.user-delete", "user.delete").prioritized(WritePriority.ACCESS),
                                 done((caller, request) -> users.delete(caller, request.getName()))),
                 call("UserChangePassword", "user/changepw", UserPasswordRequest.getDefaultInstance())
                         .about(request -> Map.of("user", request.getName()))
-                        .blocking(changing("auth.user-password", "user.put"), done(this::changePassword)),
+                        .blocking(changing("auth.user-password", "user.put").prioritized(WritePriority.ACCESS),
+                                done(this::changePassword)),
                 call("UserGrantRole", "user/grant", UserGrantRequest.getDefaultInstance())
                         .about(request -> Map.of("user", request.getUser(), "group", request.getRole()))
                         .blocking(request -> changingHolders("auth.user-grant", request.getRole()),
@@ -125,10 +128,12 @@ public final class AuthService implements EtcdService {
                                 done((caller, request) -> roles.delete(caller, request.getRole()))),
                 call("RoleGrantPermission", "role/grant", RoleGrantRequest.getDefaultInstance())
                         .about(request -> Map.of("holder", "group:" + request.getName()))
-                        .blocking(changing("auth.role-grant", "grant.put"), done(this::grant)),
+                        .blocking(changing("auth.role-grant", "grant.put").prioritized(WritePriority.ACCESS),
+                                done(this::grant)),
                 call("RoleRevokePermission", "role/revoke", RoleRevokeRequest.getDefaultInstance())
                         .about(request -> Map.of("holder", "group:" + request.getRole()))
-                        .blocking(changing("auth.role-revoke", "grant.put"), done(this::revoke)));
+                        .blocking(changing("auth.role-revoke", "grant.put").prioritized(WritePriority.ACCESS),
+                                done(this::revoke)));
     }
 
     private Message authenticate(Caller caller, AuthenticateRequest request) {
@@ -227,7 +232,9 @@ public final class AuthService implements EtcdService {
     }
 
     private static Operation changingHolders(String name, String role) {
-        return changing(name, role.equals(EtcdRoles.ROOT) ? "user.put" : "group.put");
+        return role.equals(EtcdRoles.ROOT)
+                ? changing(name, "user.put").prioritized(WritePriority.ACCESS)
+                : changing(name, "group.put");
     }
 
     private static Operation changing(String name, String action) {

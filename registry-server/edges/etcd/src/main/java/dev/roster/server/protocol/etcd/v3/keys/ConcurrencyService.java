@@ -27,6 +27,7 @@ import dev.roster.server.protocol.etcd.v3.Responses;
 import dev.roster.server.protocol.etcd.v3.Statuses;
 import dev.roster.server.protocol.etcd.v3.StreamHandler;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
@@ -69,7 +70,8 @@ public final class ConcurrencyService implements EtcdService {
                         .unary(Operation.write("lock.lock", "key.put").lasting(), this::lock),
                 Call.named("v3lockpb.Lock/Unlock", UnlockRequest.getDefaultInstance()).at("lock/unlock")
                         .about(request -> KeyMessages.target(request.getKey()))
-                        .unary(Operation.write("lock.unlock", "key.delete"), this::unlock),
+                        .unary(Operation.write("lock.unlock", "key.delete").prioritized(WritePriority.INCIDENT),
+                                this::unlock),
                 Call.named("v3electionpb.Election/Campaign", CampaignRequest.getDefaultInstance())
                         .at("election/campaign")
                         .about(request -> KeyMessages.target(request.getName()))
@@ -80,7 +82,8 @@ public final class ConcurrencyService implements EtcdService {
                         .unary(Operation.write("election.proclaim", "key.put"), this::proclaim),
                 Call.named("v3electionpb.Election/Resign", ResignRequest.getDefaultInstance()).at("election/resign")
                         .about(request -> KeyMessages.target(request.getLeader().getKey()))
-                        .unary(Operation.write("election.resign", "key.delete"), this::resign),
+                        .unary(Operation.write("election.resign", "key.delete").prioritized(WritePriority.INCIDENT),
+                                this::resign),
                 Call.named("v3electionpb.Election/Leader", LeaderRequest.getDefaultInstance()).at("election/leader")
                         .unary(Operation.read("election.leader"), this::leader),
                 Call.named("v3electionpb.Election/Observe", LeaderRequest.getDefaultInstance()).at("election/observe")

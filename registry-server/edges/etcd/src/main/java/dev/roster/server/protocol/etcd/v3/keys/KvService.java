@@ -20,6 +20,7 @@ import dev.roster.server.protocol.etcd.v3.EtcdService;
 import dev.roster.server.protocol.etcd.v3.Headers;
 import dev.roster.server.protocol.etcd.v3.Statuses;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.QueryKeys;
@@ -37,7 +38,8 @@ import java.util.concurrent.CompletableFuture;
 /** The service {@code etcdserverpb.KV}: ranges, puts, deletions, transactions and compaction. */
 public final class KvService implements EtcdService {
     private static final Operation RANGE = Operation.read("kv.range");
-    private static final Operation DELETE_KEY = Operation.write("kv.delete", "key.delete");
+    private static final Operation DELETE_KEY = Operation.write("kv.delete", "key.delete")
+            .prioritized(WritePriority.INCIDENT);
     private static final Operation DELETE_RANGE = Operation.audited("kv.delete", "key.delete-range");
     private static final Operation READING_TXN = Operation.read("kv.txn");
     private static final Operation WRITING_TXN = Operation.write("kv.txn", "key.transaction");

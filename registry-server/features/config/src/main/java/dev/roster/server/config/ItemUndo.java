@@ -1,18 +1,12 @@
-package dev.roster.server.config.undo;
+package dev.roster.server.config;
 
-import dev.roster.server.config.DisabledFlags;
-import dev.roster.server.config.ItemKey;
-import dev.roster.server.config.Release;
 import dev.roster.server.config.check.DocumentChecks;
-import dev.roster.server.config.check.KilledFlags;
 import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.PropertyEdits;
+import dev.roster.server.config.edit.SettingsText;
+import dev.roster.server.config.edit.SettingsText.Slot;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretText;
-import dev.roster.server.config.undo.SettingsText.Slot;
-import dev.roster.server.config.undo.UndoOptions.Resolution;
-import dev.roster.server.config.undo.Undone.Note;
-import dev.roster.server.config.undo.Undone.Reason;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -25,12 +19,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Works out the undone text of one item. Secrets are never decrypted, so nothing can be learned about them. Not thread-safe. */
-final class ItemUndo {
+/** Works out the text of an undo or a rollback, which keeps stopped flags and current secrets.
+ * Secrets are never decrypted, so nothing can be learned about them. Not thread-safe. */
+public final class ItemUndo {
 
     private final ItemKey item;
     private final boolean hasReferences;
-    private final UndoOptions options;
+    private final Options options;
     private final Predicate<Text> valid;
     private final Set<Note> conflicts = new LinkedHashSet<>();
     private final Set<Note> kept = new LinkedHashSet<>();
@@ -38,9 +33,26 @@ final class ItemUndo {
     /** The text so far; null while the item does not exist. */
     private @Nullable Text text;
 
-    record Text(DocumentFormat format, String content) {
+    /**
+     * What may come back too.
+     *
+     * @param overwrites whether a later edit of the same property is lost
+     */
+    public record Options(boolean restoreSecrets, boolean enableFlags, boolean overwrites) {
+        public static final Options NONE = new Options(false, false, false);
+    }
 
-        static @Nullable Text of(@Nullable Release release) {
+    /** Something that stays as it is: a property or flag, or without a name the whole item. */
+    public record Note(ItemName item, @Nullable String name, Reason reason) {}
+
+    /** Why something is not undone. */
+    public enum Reason {
+        CHANGED_AGAIN, HISTORY_PRUNED, GRAY_RELEASE, SECRET, DISABLED_FLAG
+    }
+
+    public record Text(DocumentFormat format, String content) {
+
+        public static @Nullable Text of(@Nullable Release release) {
             return release == null ? null : new Text(release.entry().format(), release.content());
         }
 
@@ -50,7 +62,7 @@ final class ItemUndo {
     }
 
     /** @param valid whether a merged text can be published */
-    ItemUndo(ItemKey item, @Nullable Release current, UndoOptions options, Predicate<Text> valid) {
+    public ItemUndo(ItemKey item, @Nullable Release current, Options options, Predicate<Text> valid) {
         this.item = item;
         this.text = Text.of(current);
         this.hasReferences = current != null && current.references() != null;
@@ -58,39 +70,38 @@ final class ItemUndo {
         this.valid = valid;
     }
 
-    @Nullable
-    Text text() {
+    public @Nullable Text text() {
         return text;
     }
 
-    Set<Note> conflicts() {
+    public Set<Note> conflicts() {
         return conflicts;
     }
 
-    Set<Note> kept() {
+    public Set<Note> kept() {
         return kept;
     }
 
-    void conflict(Reason reason) {
+    public void conflict(Reason reason) {
         conflicts.add(new Note(item.name(), null, reason));
     }
 
     /** Takes back one change, and keeps what later ones did to other properties. */
-    void revert(@Nullable Text before, @Nullable Text after) {
+    public void revert(@Nullable Text before, @Nullable Text after) {
         Text current = text;
         if (Objects.equals(after, current)) {
             restore(before);
         } else if (!Objects.equals(before, current) && !Objects.equals(before, after)
                 && (before == null || after == null || current == null || !merge(before, after, current))) {
             conflict(Reason.CHANGED_AGAIN);
-            if (options.conflicts() == Resolution.OVERWRITE) {
+            if (options.overwrites()) {
                 restore(before);
             }
         }
     }
 
     /** Brings back a whole text, with the current secrets in it. */
-    void restore(@Nullable Text earlier) {
+    public void restore(@Nullable Text earlier) {
         Text current = text;
         if (earlier == null || current == null || options.restoreSecrets()) {
             text = earlier;
@@ -105,7 +116,7 @@ final class ItemUndo {
      * @param current the text before the undo
      * @param history the versions that were current, newest first
      */
-    void keepLastSecrets(@Nullable Text current, Iterator<Text> history) {
+    private void keepLastSecrets(@Nullable Text current, Iterator<Text> history) {
         Text undone = text;
         if (undone == null || undone.equals(current) || options.restoreSecrets()
                 || !SecretText.hasToken(undone.content)) {
@@ -155,7 +166,7 @@ final class ItemUndo {
                     .toList();
             List<Slot> logins = now.loginsOf(secrets, differences);
             Set<Slot> staying = new LinkedHashSet<>(secrets);
-            if (options.conflicts() != Resolution.OVERWRITE) {
+            if (!options.overwrites()) {
                 staying.addAll(logins);
             }
             Optional<Text> result = secrets.isEmpty()
@@ -183,7 +194,7 @@ final class ItemUndo {
         List<Note> secrets = new ArrayList<>();
         Predicate<String> overwrites = name -> {
             again.add(new Note(item.name(), name, Reason.CHANGED_AGAIN));
-            return options.conflicts() == Resolution.OVERWRITE;
+            return options.overwrites();
         };
         Optional<Text> merged = DocumentChecks.kindOf(item.name().value())
                 .flatMap(kind -> kind.revert(before.content, after.content, current.content, overwrites))
@@ -219,7 +230,7 @@ final class ItemUndo {
             }
             List<Slot> logins = now.loginsOf(staying, reverted);
             logins.forEach(slot -> undecided.add(note(Reason.SECRET, slot, changed, old)));
-            if (options.conflicts() != Resolution.OVERWRITE) {
+            if (!options.overwrites()) {
                 reverted.removeAll(Set.copyOf(logins));
             }
             return old.hasOrderOf(changed) ? now.with(old, reverted) : Optional.empty();
@@ -236,14 +247,18 @@ final class ItemUndo {
         return new Note(item.name(), one.nameOf(slot, other), reason);
     }
 
-    /** Keeps killed flags disabled, unless the request says otherwise. */
-    void keepFlagsDisabled(@Nullable Text last, DisabledFlags disabled) {
+    /** Ends the work: stopped flags stay disabled, and secrets get their last values, unless the options say otherwise. */
+    public void finish(ConfigView items) {
+        ItemHistory history = new ItemHistory(items, item);
+        FlagStops stops = items.flagStops(item);
         String undone = text == null ? "" : text.content;
-        List<String> killed = options.enableFlags() ? List.of() : disabled.enabledBy(undone);
-        if (last != null && !killed.isEmpty()) {
+        List<String> killed = options.enableFlags() ? List.of() : stops.enabledBy(undone);
+        if (!killed.isEmpty()) {
             killed.forEach(flag -> kept.add(new Note(item.name(), flag, Reason.DISABLED_FLAG)));
-            text = new Text(text == null ? last.format : text.format,
-                    KilledFlags.of(item.name().value()).keepDisabled(last.content, undone, killed));
+            text = new Text(text == null ? history.lastCurrent().orElseThrow().format() : text.format,
+                    stops.keepDisabled(undone, killed));
         }
+        keepLastSecrets(Text.of(items.findRelease(item).orElse(null)),
+                history.releases().map(version -> new Text(version.entry().format(), version.content())).iterator());
     }
 }

@@ -1,9 +1,5 @@
-package dev.roster.server.config.undo;
+package dev.roster.server.config.edit;
 
-import dev.roster.server.config.edit.BulkEdits;
-import dev.roster.server.config.edit.PropertyEditException;
-import dev.roster.server.config.edit.PropertyEdits;
-import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.secret.SecretText;
@@ -23,17 +19,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A text as settings that can be compared across versions. Documents are paired by their activation conditions. */
-final class SettingsText {
+public final class SettingsText {
 
     private final PropertyEdits text;
     private final List<Document> documents = new ArrayList<>();
     private final Map<Document, Integer> numbers = new HashMap<>();
     private final Map<Slot, Setting> settings = new LinkedHashMap<>();
 
-    /** @param ordinal among the documents with the same conditions */
-    record Document(Map<String, String> conditions, int ordinal) {}
+    /** A document of a file, by its conditions and its place among those with the same ones. */
+    public record Document(Map<String, String> conditions, int ordinal) {}
 
-    record Slot(Document document, String identity) {
+    public record Slot(Document document, String identity) {
 
         private Slot parent() {
             return new Slot(document, Setting.parent(identity));
@@ -41,7 +37,7 @@ final class SettingsText {
     }
 
     /** @throws PropertyEditException if the text has no properties that can be edited */
-    SettingsText(DocumentFormat format, String content) {
+    public SettingsText(DocumentFormat format, String content) {
         this(PropertyEdits.of(format, content));
     }
 
@@ -57,36 +53,35 @@ final class SettingsText {
         }
     }
 
-    @Nullable
-    Setting get(Slot slot) {
+    public @Nullable Setting get(Slot slot) {
         return settings.get(slot);
     }
 
     /** Returns the name of a setting that this text or another has, with the conditions of its document. */
-    String nameOf(Slot slot, SettingsText other) {
+    public String nameOf(Slot slot, SettingsText other) {
         Collection<String> conditions = slot.document().conditions().values();
         return Objects.requireNonNullElse(get(slot), other.get(slot)).name()
                 + (conditions.isEmpty() ? "" : " (" + SecretText.mask(String.join(", ", conditions)) + ")");
     }
 
-    boolean agrees(SettingsText other, Slot slot) {
+    public boolean agrees(SettingsText other, Slot slot) {
         Setting own = get(slot);
         return Setting.same(own, other.get(slot), UnaryOperator.identity()) && (own == null || !text.differsInType(
                 Objects.requireNonNull(numbers.get(slot.document)), own, other.text,
                 Objects.requireNonNull(other.numbers.get(slot.document))));
     }
 
-    boolean hasSecret(Slot slot) {
+    public boolean hasSecret(Slot slot) {
         return Optional.ofNullable(get(slot)).filter(Setting::hasSecret).isPresent();
     }
 
     /** Returns whether taking a setting from another text would lose or replace a secret. */
-    boolean losesSecret(SettingsText other, Slot slot) {
+    public boolean losesSecret(SettingsText other, Slot slot) {
         return !other.values(slot, true).entrySet().containsAll(values(slot, true).entrySet());
     }
 
     /** Returns whether taking a setting from another text would put a stored password in the place of a reference. */
-    boolean losesReference(SettingsText other, Slot slot) {
+    public boolean losesReference(SettingsText other, Slot slot) {
         Map<String, String> plain = other.values(slot, false);
         Map<String, String> secret = other.values(slot, true);
         return values(slot, false).entrySet().stream().anyMatch(own -> ReferenceMarker.begins(own.getValue())
@@ -94,7 +89,7 @@ final class SettingsText {
     }
 
     /** Returns whether a list differs from another text's in more than its secrets. */
-    boolean differsBesideSecrets(SettingsText other, Slot slot) {
+    public boolean differsBesideSecrets(SettingsText other, Slot slot) {
         Map<String, String> theirs = other.values(slot, false);
         theirs.keySet().removeAll(values(slot, true).keySet());
         Map<String, String> own = values(slot, false);
@@ -115,12 +110,12 @@ final class SettingsText {
         return values;
     }
 
-    List<Slot> secrets() {
+    public List<Slot> secrets() {
         return settings.keySet().stream().filter(this::hasSecret).toList();
     }
 
     /** Returns those of some settings that name the account of a secret beside them. */
-    List<Slot> loginsOf(List<Slot> secrets, List<Slot> candidates) {
+    public List<Slot> loginsOf(List<Slot> secrets, List<Slot> candidates) {
         Set<Slot> parents = secrets.stream().map(Slot::parent).collect(Collectors.toSet());
         return candidates.stream()
                 .filter(slot -> parents.contains(slot.parent()) && !hasSecret(slot) && !secrets.contains(slot)
@@ -129,20 +124,20 @@ final class SettingsText {
     }
 
     /** Returns the settings that differ from another text's, without activation conditions. */
-    List<Slot> differences(SettingsText other) {
+    public List<Slot> differences(SettingsText other) {
         return Stream.concat(settings.entrySet().stream(), other.settings.entrySet().stream())
                 .filter(one -> !one.getValue().isCondition()).map(Map.Entry::getKey).distinct()
                 .filter(slot -> !agrees(other, slot)).toList();
     }
 
     /** Returns whether the documents that both texts have override each other in the same order. */
-    boolean hasOrderOf(SettingsText other) {
+    public boolean hasOrderOf(SettingsText other) {
         return documents.stream().filter(other.numbers::containsKey).toList()
                 .equals(other.documents.stream().filter(numbers::containsKey).toList());
     }
 
     /** Returns this text with some settings as another has them; empty if that would change anything else. */
-    Optional<String> with(SettingsText source, List<Slot> slots) {
+    public Optional<String> with(SettingsText source, List<Slot> slots) {
         BulkEdits edits = new BulkEdits(_ -> {});
         Map<Document, List<Slot>> byDocument = slots.stream().collect(Collectors.groupingBy(Slot::document));
         Map<Document, List<Slot>> own = settings.keySet().stream().collect(Collectors.groupingBy(Slot::document));

@@ -1,0 +1,51 @@
+package dev.roster.server.api.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.api.security.User;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Who wrote, discussed and published a change. */
+class DecisionsApiTest extends NamespaceTest {
+    @Test
+    void aChangeSetKeepsEveryDecisionAndItsVersionNamesTheWriter() {
+        requireReview();
+        User ann = user("ann", "editor", false);
+        User bob = user("bob", "editor", false);
+        long set = ann.createSet();
+        ann.draft(set, "orders", "yaml", "a: 1");
+        String actions = "/change-sets/" + set + "/actions";
+        ann.act(set, "request_review");
+        bob.ok("POST", actions, "{'action': 'reject', 'comment': 'Too low'}");
+        ann.act(set, "reopen");
+        ann.ok("POST", actions, "{'action': 'comment', 'comment': 'It is the limit'}");
+        ann.act(set, "request_review");
+        bob.act(set, "approve");
+        admin().act(set, "publish");
+
+        JsonNode history = ann.read("/change-sets/" + set).get("history");
+        assertThat(history.findValuesAsString("kind")).containsExactly("proposed", "rejected", "reopened", "commented",
+                "proposed", "approved", "published");
+        assertThat(history.findValuesAsString("by")).containsExactly(ann.name, bob.name, ann.name, ann.name, ann.name,
+                bob.name, "admin");
+        assertThat(history.findValuesAsString("comment")).containsExactly("Too low", "It is the limit");
+        assertThat(ann.read("/activity?topics=reviews").get("entries")).hasSize(7);
+        JsonNode version = bob.read("/configs/orders/versions").at("/items/0");
+        assertThat(version.get("publishedBy").asString()).isEqualTo("admin");
+        assertThat(version.at("/writtenBy/0").asString()).isEqualTo(ann.name);
+    }
+
+    @Test
+    void aNewUserWithAnOldNameIsAnotherPerson() {
+        long set = admin().createSet();
+        for (int person = 0; person < 2; person++) {
+            User ann = user("ann", "editor", false);
+            ann.ok("POST", "/change-sets/" + set + "/actions", "{'action': 'comment', 'comment': 'Fine'}");
+            admin().ok("DELETE", "/api/v1/users/" + ann.name, "");
+        }
+
+        assertThat(admin().read("/change-sets/" + set).get("history").findValuesAsString("personId")).hasSize(2)
+                .doesNotHaveDuplicates();
+    }
+}

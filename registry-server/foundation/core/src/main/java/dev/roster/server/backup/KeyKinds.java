@@ -1,0 +1,88 @@
+package dev.roster.server.backup;
+
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Declares every kind of stored data by its key prefix, with what the restore of a cluster's own backup does with it. */
+public final class KeyKinds {
+    /** The prefix of the keys that no release puts into a backup. */
+    static final Key NOT_IN_BACKUPS = Key.of("cluster/restore/");
+
+    /** What a restore does with a kind. Another cluster's backup replaces all kinds. */
+    public enum Policy {
+        /** It is as in the backup. */
+        GOES_BACK("config/head/", "config/version/", "config/deleted/", "config/staged/", "config/first/",
+                "config/details/",
+                "config/specific/", "config/history/", "config/schema/", "config/metadata/",
+                "config/metadata-descriptions/",
+                "config/supplied/", "config/supplied-guard", "config/forecasts/", "config/gray/", "config/pending/",
+                "config/held-steps/", "config/regressions/", "config/repairs/", "config/delivery/",
+                "config/delivery-masked/",
+                "config/delivery-revisions/", "config/delivery-states/", "config/git/source/", "config/git/options/",
+                "config/git/applied/", "config/git/outcome/", "config/git/file/", "config/git/former/",
+                "config/git/fetch/",
+                "config/git/request/", "config/secret-current/", "config/secret-rotation/",
+                "config/secret-store-refresh/", "kv/",
+                "coord/counters/", "coord/queues/", "coord/barriers/", "registry-hosts/", "registry-known/",
+                "registry-deferred/", "registry-runners/", "federation/link/", "federation/failover/",
+                "federation/from/",
+                "namespace-labels/", "kubernetes-controllers/", "flag-uses/", "log-levels/", "cluster/lineage"),
+
+        /** It is as in the backup, and a rule adds what the present state knows better. */
+        MERGED("registry/", "registry-unhealthy/", "registry-reports/", "registry-details/", "registry-leases/",
+                "config/git/overrides/", "config/references/", "config/secret-key/", "cluster/restore/replaced/"),
+
+        /** It stays, and records what was stopped. The other data is brought in line with it. */
+        STOP("config/flag-stops/", "config/gray-ended/", "config/changeset/", "canaries/",
+                "canary-versions/"),
+
+        /** It stays. */
+        STAYS("audit/", "history/", "config/changeset-open/", "config/changeset-last/", "config/changeset-authors/",
+                "config/changeset-repair/", "config/draft/", "config/unreviewed/", "config/reviewed/", "canary-pauses/",
+                "canary-causes/", "coord/sessions/", "coord/locks/", "coord/elections/", "coord/semaphores/",
+                "coord/arrivals/",
+                "backups/"),
+
+        /** It stays, unless the request asks for the backup's. */
+        ACCESS("security/", "cluster/restore/excluded/console-session/", "config/rules/", "config/rollout-policy/",
+                "config/secret-store/", "config/secret-store-state/", "config/secret-store-removed/",
+                "manifest-owners/"),
+
+        /** It is work in progress, which ends. */
+        DROPPED("config/changeset-due/", "coord/takings/", "config/import/", "config/git/parts/", "federation/part/",
+                "cluster/restore/part/",
+                "cluster/restore/done");
+
+        @SuppressWarnings("ImmutableEnumChecker")
+        private final List<Key> prefixes;
+
+        Policy(String... prefixes) {
+            this.prefixes = Stream.of(prefixes).map(Key::of).toList();
+        }
+
+        List<KeyRange> ranges() {
+            return prefixes.stream().map(KeyRange::prefix).toList();
+        }
+    }
+
+    /** No prefix begins with another. */
+    private static final NavigableMap<Key, Policy> BY_PREFIX = new TreeMap<>();
+
+    static {
+        Stream.of(Policy.values()).forEach(policy -> policy.prefixes.forEach(prefix -> BY_PREFIX.put(prefix, policy)));
+    }
+
+    private KeyKinds() {}
+
+    /** Returns the policy of a key; empty if its kind is not declared. */
+    public static Optional<Policy> of(Key key) {
+        return Optional.ofNullable(BY_PREFIX.floorEntry(key)).filter(entry -> key.startsWith(entry.getKey()))
+                .map(Map.Entry::getValue);
+    }
+}
