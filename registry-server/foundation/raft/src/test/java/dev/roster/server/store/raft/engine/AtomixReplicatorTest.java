@@ -88,6 +88,8 @@ class AtomixReplicatorTest {
         LocalGroup group = new LocalGroup(directory.resolve("reads"), 1);
         try (AtomixReplicator replicator = group.start("m1")) {
             replicator.propose(put("k", "v")).get(10, TimeUnit.SECONDS);
+            // The write's result can arrive before its index counts as applied.
+            replicator.readBarrier().get(10, TimeUnit.SECONDS);
             long applied = replicator.lastApplied();
 
             for (int i = 0; i < 20; i++) {
