@@ -1,8 +1,8 @@
 package dev.roster.server.boot;
 
 import dev.roster.api.manifest.ApplyRequest;
+import dev.roster.server.admission.CatchUp;
 import dev.roster.server.backup.Restoration;
-import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.FirstAdminTask;
 import dev.roster.server.manifest.Manifests;
@@ -31,7 +31,7 @@ class ManifestConfiguration {
     /** Runs once, and after each restore. Waits for the first admin, who is only created while there is no other user. */
     @Bean
     @ConditionalOnProperty(PROPERTY)
-    Job deploymentManifestJob(DeploymentProperties deployment, Manifests manifests, RestoreSeed seed,
+    Job deploymentManifestJob(DeploymentProperties deployment, Manifests manifests, CatchUp catchUp,
             Restoration restoration,
             Optional<FirstAdminTask> firstAdmin) {
         Caller caller = new Caller("(deployment)", Role.ADMIN, Caller.Means.NONE, "", null);
@@ -49,7 +49,7 @@ class ManifestConfiguration {
                         .collect(Collectors.joining()), e);
             }
         }).leaderOnly().onlyIf(
-                () -> !text.isBlank() && appliedAfter.get() != restoration.lastRevision() && seed.isSettled()
+                () -> !text.isBlank() && appliedAfter.get() != restoration.lastRevision() && catchUp.isReached()
                         && firstAdmin.map(FirstAdminTask::isSettled).orElse(true));
     }
 }

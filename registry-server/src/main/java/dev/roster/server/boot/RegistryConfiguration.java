@@ -1,6 +1,6 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.admission.CatchUp;
 import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ExpiryNotice;
@@ -153,11 +153,10 @@ class RegistryConfiguration {
     }
 
     @Bean
-    Job checkJob(CheckEvaluator keeper, RestoreSeed seed, RosterProperties properties) {
-        // A backup is restored only into an empty store, and evaluating checks writes.
+    Job checkJob(CheckEvaluator keeper, CatchUp catchUp, RosterProperties properties) {
         // Read replicas take no share: checks would be reassigned whenever one comes or goes.
         return Job.every("health-checks", Duration.ofSeconds(1), keeper::tick)
-                .onlyIf(() -> seed.isSettled() && !properties.cluster().replica())
+                .onlyIf(() -> catchUp.isReached() && !properties.cluster().replica())
                 .atStop(keeper::leave);
     }
 

@@ -1,8 +1,8 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.admission.CatchUp;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.Backups;
-import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.backup.schedule.Archive;
 import dev.roster.server.backup.schedule.BackupMetrics;
 import dev.roster.server.backup.schedule.BackupRunner;
@@ -84,11 +84,11 @@ class ScheduledBackupConfiguration {
         }
     }
 
-    /** Never backs up the empty store before a restore. A shutdown does not wait for the backup storage. */
+    /** A shutdown does not wait for the backup storage. */
     @Bean
     @Conditional(HasPlace.class)
-    Job backupJob(BackupScheduler keeper, RestoreSeed seed) {
-        return Job.every("backups", Duration.ofSeconds(1), keeper::round).onlyIf(seed::isSettled)
+    Job backupJob(BackupScheduler keeper, CatchUp catchUp) {
+        return Job.every("backups", Duration.ofSeconds(1), keeper::round).onlyIf(catchUp::isReached)
                 .shutdown(Job.Shutdown.ABANDON);
     }
 

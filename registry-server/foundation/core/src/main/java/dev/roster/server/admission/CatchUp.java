@@ -32,14 +32,20 @@ public final class CatchUp {
         if (kind != Call.Kind.STATUS) {
             requireServing();
         }
-        if (kind == Call.Kind.READ && !done) {
-            if (!caughtUp.getAsBoolean()) {
-                throw new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER,
-                        "This member has not caught up since its start. Ask another one, or try again")
-                        .withRetryAfter(RETRY));
-            }
+        if (kind == Call.Kind.READ && !isReached()) {
+            throw new ProblemException(ProblemReport
+                    .of(ProblemKind.NO_LEADER,
+                            "This member has not caught up since its start. Ask another one, or try again")
+                    .withRetryAfter(RETRY));
+        }
+    }
+
+    /** Returns whether this member has had the cluster's data once. Jobs wait for that, so that none acts on an old or empty store. */
+    public boolean isReached() {
+        if (!done && caughtUp.getAsBoolean()) {
             done = true;
         }
+        return done;
     }
 
     /** Throws {@code no-leader} while this member has stepped aside. For an edge that bypasses the pipeline. */

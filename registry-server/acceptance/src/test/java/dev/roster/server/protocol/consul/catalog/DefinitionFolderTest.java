@@ -3,7 +3,7 @@ package dev.roster.server.protocol.consul.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.admission.CatchUp;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.protocol.consul.ConsulProperties;
 import dev.roster.server.security.AuditContext;
@@ -114,12 +114,13 @@ class DefinitionFolderTest extends CatalogServerTest {
     }
 
     @Test
-    void aBrokenFileDoesNotStopTheStart(@Autowired ClusterView cluster, @Autowired RestoreSeed seed)
+    void aBrokenFileDoesNotStopTheStart(@Autowired ClusterView cluster, @Autowired CatchUp catchUp)
             throws IOException {
         write("a.json", "{");
         var settings = new ConsulProperties(0, "default", "dc1", false, Duration.ZERO, folder, Duration.ZERO);
 
-        assertThat(new ConsulCatalogConfiguration().consulDefinitionJob(consul, settings, cluster, seed)).isNotNull();
+        assertThat(new ConsulCatalogConfiguration().consulDefinitionJob(consul, settings, cluster, catchUp))
+                .isNotNull();
     }
 
     @Test

@@ -1,8 +1,8 @@
 package dev.roster.server.protocol.consul.catalog;
 
+import dev.roster.server.admission.CatchUp;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.Restoration;
-import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
 import dev.roster.server.kv.consul.StoredQueries;
@@ -68,9 +68,9 @@ class ConsulCatalogConfiguration {
     }
 
     @Bean
-    Job consulNodeCheckJob(ConsulCatalog catalog, ClusterView cluster, RestoreSeed seed) {
+    Job consulNodeCheckJob(ConsulCatalog catalog, ClusterView cluster, CatchUp catchUp) {
         return Job.every("consul-node-checks", Duration.ofMillis(500), catalog.nodeChecks()::copyResults).leaderOnly()
-                .onlyIf(() -> cluster.state().isReady() && seed.isSettled());
+                .onlyIf(() -> cluster.state().isReady() && catchUp.isReached());
     }
 
     @Bean
@@ -88,7 +88,7 @@ class ConsulCatalogConfiguration {
     @Bean
     @Nullable
     Job consulDefinitionJob(ConsulCatalog catalog, ConsulProperties consul, ClusterView cluster,
-            RestoreSeed seed) {
+            CatchUp catchUp) {
         Path path = consul.definitions();
         if (path == null) {
             return null;
@@ -99,6 +99,6 @@ class ConsulCatalogConfiguration {
                     "Correct that, or change roster.protocol.consul.definitions.");
         }
         return Job.every("consul-definitions", Duration.ofSeconds(5), folder::apply).leaderOnly()
-                .onlyIf(() -> cluster.state().isReady() && seed.isSettled());
+                .onlyIf(() -> cluster.state().isReady() && catchUp.isReached());
     }
 }
