@@ -1946,6 +1946,7 @@ paths:
         changes, each of another item, with at most 1.5 MiB of content together. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
+        - {name: If-Match, in: header, description: '`*` says that the author has not read the expected versions, so disabled flags stay disabled', schema: {type: string}}
       requestBody:
         required: true
         content:
@@ -11219,6 +11220,7 @@ components:
       properties:
         revision: {type: integer, format: int64, description: Store revision of all changes}
         changes: {type: array, items: {$ref: '#/components/schemas/ChangedConfig'}}
+        kept: {type: array, items: {$ref: '#/components/schemas/UndoNote'}, description: The secrets and disabled flags that stay as they are}
     ConfigDetailsRequest:
       type: object
       additionalProperties: false

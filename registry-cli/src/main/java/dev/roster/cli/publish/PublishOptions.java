@@ -5,9 +5,13 @@ import dev.roster.api.config.ConfigChanges;
 import dev.roster.api.config.ConfigChangesRequest;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.UndoNote;
+import dev.roster.api.config.UndoReason;
 import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.client.ApiCall;
 import dev.roster.client.RosterRejectedException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -54,12 +58,21 @@ public final class PublishOptions {
 
     /** Makes all changes or none. */
     public Published publish(NamespaceApi api, List<ConfigChangeRequest> changes) {
-        return publish(api,
-                () -> new Published(api
-                        .ask(api.post("/config-changes").body(new ConfigChangesRequest(changes, emergency)),
-                                ConfigChanges.class)
-                        .changes().stream().map(one -> Published.Version.of(one.name(), one.version())).toList(), null),
-                () -> changes);
+        return publish(api, changes, false);
+    }
+
+    /** Makes all changes or none. Those that are forced over whichever version is current enable no disabled flag. */
+    public Published publish(NamespaceApi api, List<ConfigChangeRequest> changes, boolean forced) {
+        return publish(api, () -> {
+            ApiCall call = api.post("/config-changes").body(new ConfigChangesRequest(changes, emergency));
+            ConfigChanges made = api.ask(forced ? call.header("If-Match", "*") : call, ConfigChanges.class);
+            Objects.requireNonNullElse(made.kept(), List.<UndoNote>of()).stream()
+                    .filter(one -> one.reason() == UndoReason.DISABLED_FLAG)
+                    .forEach(one -> api.terminal().err().println(
+                            one.item() + ": note: Flag " + one.name() + " stays disabled; 'flag enable' enables it."));
+            return new Published(
+                    made.changes().stream().map(one -> Published.Version.of(one.name(), one.version())).toList(), null);
+        }, () -> changes);
     }
 
     /**

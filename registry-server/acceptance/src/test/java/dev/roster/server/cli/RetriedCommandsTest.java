@@ -2,11 +2,15 @@ package dev.roster.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.api.security.User;
 import dev.roster.server.fixture.git.GitHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A pipeline runs its job again, and has to learn the true result. */
 class RetriedCommandsTest extends CommandTest {
@@ -27,13 +31,20 @@ class RetriedCommandsTest extends CommandTest {
     }
 
     @Test
-    void aRollbackNamesTheFlagsThatChange() {
-        admin().publish("roster.flags.orders", "json", flags("ENABLED", "ENABLED"));
+    void aRollbackAndAForcedFileNameTheFlagsThatStayDisabled(@TempDir Path folder) throws IOException {
+        String enabled = flags("ENABLED", "ENABLED").replace('\'', '"');
+        admin().publish("roster.flags.orders", "json", enabled);
         roster(0, "flag disable orders a");
+        Path file = Files.writeString(folder.resolve("roster.flags.orders.json"), enabled.replace("true", "false"));
 
-        assertThat(roster(0, "config rollback roster.flags.orders")).contains("This enables the disabled flag a.")
-                .doesNotContain("flag b");
-        assertThat(roster(0, "config rollback roster.flags.orders --to=2")).contains("This disables the flag a.");
+        assertThat(roster(1, "config rollback roster.flags.orders"))
+                .contains("differs only in secrets or disabled flags");
+        assertThat(roster(0, "config publish --force " + file)).contains("Flag a stays disabled")
+                .doesNotContain("Flag b");
+        assertThat(roster(0, "config rollback roster.flags.orders --to=1 --force")).contains("Flag a stays disabled");
+        assertThat(evaluated("a")).isEqualTo("DISABLED");
+        roster(0, "config rollback roster.flags.orders --to=1 --enable-flags");
+        assertThat(evaluated("a")).isEqualTo("STATIC");
     }
 
     @Test
@@ -293,14 +304,14 @@ class RetriedCommandsTest extends CommandTest {
     }
 
     @Test
-    void aRollbackNamesTheSecretsThatReturn() {
+    void aRollbackNamesTheSecretsThatStay() {
         admin().publish("orders", "yaml", "a: 1\ndb:\n  password: '{secret}hunter22'\nkey: '{secret}hunter44'\n");
         roster(0, "config set orders a=2");
         assertThat(roster(0, "config rollback orders")).doesNotContain("secret");
-        roster(0, "config set orders db.password={secret}hunter33");
+        roster(0, "config set orders a=3 db.password={secret}hunter33");
 
-        assertThat(roster(0, "config rollback orders")).contains("warning", "secret db.password")
-                .doesNotContain("hunter", "rs1", "secret key");
+        assertThat(roster(0, "config rollback orders")).contains("db.password keeps its current value")
+                .doesNotContain("hunter", "rs1", "key keeps");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.roster.server.api.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.security.User;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -30,10 +31,23 @@ class DecisionsApiTest extends NamespaceTest {
         assertThat(history.findValuesAsString("by")).containsExactly(ann.name, bob.name, ann.name, ann.name, ann.name,
                 bob.name, "admin");
         assertThat(history.findValuesAsString("comment")).containsExactly("Too low", "It is the limit");
-        assertThat(ann.read("/activity?topics=reviews").get("entries")).hasSize(7);
+        assertThat(ann.read("/activity?topics=reviews").get("entries")).as("the publication is listed as a version")
+                .hasSize(6);
         JsonNode version = bob.read("/configs/orders/versions").at("/items/0");
         assertThat(version.get("publishedBy").asString()).isEqualTo("admin");
         assertThat(version.at("/writtenBy/0").asString()).isEqualTo(ann.name);
+    }
+
+    @Test
+    void aPipelineEnablesWhatItsFileHasDisabledButNotWhatTheSwitchHas() {
+        admin().publish("roster.flags.orders", "json", flags("ENABLED", "DISABLED"));
+        admin().ok("PUT", "/flag-sets/orders/flags/a/state", "{'enabled': false}");
+
+        JsonNode published = admin().ok("PUT", "/configs/roster.flags.orders",
+                "{" + document("json", flags("ENABLED", "ENABLED")) + "}");
+
+        assertThat(List.of(evaluated("a"), evaluated("b"))).containsExactly("DISABLED", "STATIC");
+        assertThat(published.get("kept").findValuesAsString("name")).containsExactly("a");
     }
 
     @Test

@@ -32,10 +32,10 @@ class StoredDecisionsTest {
     @Test
     void readsStopsOfFormat1() {
         ItemKey set = new ItemKey(NamespaceName.DEFAULT, new ItemName("roster.flags.orders"));
-        store("config/flag-stops/default/roster.flags.orders", "010a0104626574610603616e6e80ede6b30d00");
+        store("config/flag-stops/default/roster.flags.orders", "010a0104626574610603616e6e80ede6b30d0000");
 
         assertThat(FlagStops.of(local.store.view(), set).since(0))
-                .isEqualTo(Map.of("beta", new FlagStops.Stop(3, "ann", AT)));
+                .isEqualTo(Map.of("beta", new FlagStops.Stop(3, "ann", AT, false)));
     }
 
     @Test

@@ -43,8 +43,12 @@ public final class FlagStops {
     private final long covered;
     private final NavigableMap<String, Stop> stops;
 
-    /** The version that disabled a flag, with its publisher and time. */
-    public record Stop(long version, String by, Instant at) {}
+    /**
+     * The version that disabled a flag, with its publisher and time.
+     *
+     * @param byFile whether that version named no base, as when a pipeline publishes its file. The next such one may enable the flag
+     */
+    public record Stop(long version, String by, Instant at, boolean byFile) {}
 
     private FlagStops(ReadView view, ItemKey item, long covered, NavigableMap<String, Stop> stops) {
         this.view = view;
@@ -84,7 +88,7 @@ public final class FlagStops {
         if (items.findLast(item).map(ReleaseEntry::version).orElse(0L) > result.covered) {
             for (Release version : new ItemHistory(items, item).releases().toList().reversed()) {
                 result = version.entry().version() > result.covered
-                        ? result.after(version.entry(), version.content())
+                        ? result.after(version.entry(), version.content(), false)
                         : result;
             }
         }
@@ -92,14 +96,15 @@ public final class FlagStops {
     }
 
     /** Returns the stops after a version. */
-    FlagStops after(ReleaseEntry version, String content) {
+    FlagStops after(ReleaseEntry version, String content, boolean byFile) {
         Map<String, Boolean> now = flags().states(content);
         NavigableMap<String, Stop> next = new TreeMap<>(stops);
         now.forEach((flag, enabled) -> {
             if (enabled) {
                 next.remove(flag);
             } else {
-                next.putIfAbsent(flag, new Stop(version.version(), version.publishedBy(), version.publishedAt()));
+                next.putIfAbsent(flag,
+                        new Stop(version.version(), version.publishedBy(), version.publishedAt(), byFile));
             }
         });
         next.entrySet().stream().filter(one -> !now.containsKey(one.getKey()))
@@ -146,6 +151,11 @@ public final class FlagStops {
             uncovered = disabled.stream().filter(flag -> !then.containsKey(flag) && wasLastEnabled(shared, flag));
         }
         return Stream.concat(off.stream().filter(flag -> then.getOrDefault(flag, false)), uncovered).sorted().toList();
+    }
+
+    /** Returns those of {@link #enabledBy} that a publication without a base version must leave disabled. */
+    List<String> enabledByFile(String next) {
+        return enabledBy(next).stream().filter(flag -> !stops.containsKey(flag) || !stops.get(flag).byFile).toList();
     }
 
     private static Set<String> disabled(Map<String, Boolean> states, Set<String> among) {
@@ -205,7 +215,8 @@ public final class FlagStops {
 
     public Operation store() {
         ValueWriter writer = new ValueWriter(FORMAT).number(covered).count(stops.size());
-        stops.forEach((flag, stop) -> writer.text(flag).number(stop.version).text(stop.by).instant(stop.at));
+        stops.forEach((flag, stop) -> writer.text(flag).number(stop.version).text(stop.by).instant(stop.at)
+                .flag(stop.byFile));
         return new Operation.PutKey(key(item), writer.toValue()).withoutPrevious();
     }
 
@@ -214,7 +225,8 @@ public final class FlagStops {
         long version = reader.number("covered");
         NavigableMap<String, Stop> read = new TreeMap<>();
         for (int left = reader.count("stops"); left > 0; left--) {
-            read.put(reader.text("flag"), new Stop(reader.number("version"), reader.text("by"), reader.instant("at")));
+            read.put(reader.text("flag"),
+                    new Stop(reader.number("version"), reader.text("by"), reader.instant("at"), reader.flag("byFile")));
         }
         reader.end();
         return new FlagStops(view, item, version, read);

@@ -9,6 +9,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigReleases.Published;
 import dev.roster.server.config.Emergency;
+import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemDifference;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.security.Caller;
@@ -19,11 +20,14 @@ import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -43,14 +47,24 @@ final class ChangesController {
     @Heavy
     @Audited("config.change-many")
     ResponseEntity<ConfigChanges> change(Caller caller, @PathVariable String namespace,
+            @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestBody ConfigChangesRequest request) {
         NamespaceName where = new NamespaceName(namespace);
-        List<Published> made = releases.apply(caller, PublicationReader.changes(where, request.changes()),
+        List<ItemChange> changes = PublicationReader.changes(where, request.changes());
+        List<Published> made = releases.apply(caller,
+                "*".equals(ifMatch) ? changes.stream().map(ChangesController::unread).toList() : changes,
                 Emergency.of(caller, where, request.emergency(), 0));
         long revision = made.getFirst().release().entry().revision();
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(revision))
-                .body(new ConfigChanges(revision, made.stream().map(ChangesController::changed).toList()));
+                .body(new ConfigChanges(revision, made.stream().map(ChangesController::changed).toList(),
+                        UndoController.notes(made.stream().flatMap(one -> one.kept().stream()).toList())));
+    }
+
+    private static ItemChange unread(ItemChange change) {
+        return change instanceof ItemChange.Publish(var item, var document, ItemChange.Expectation.Version(long number))
+                ? new ItemChange.Publish(item, document, new ItemChange.Expectation.Unread(number))
+                : change;
     }
 
     @PostMapping(path = "/api/v1/namespaces/{namespace}/config-changes/preview", consumes = MediaType.APPLICATION_JSON_VALUE)
