@@ -91,6 +91,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
                 .should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         platformAnd(in(part + ".."), in("store"), in("migration"), in("argument"), in("security"),
+                                in("history"), in("problem"),
                                 "io.micrometer.core..", "dev.roster.routing", "dev.roster.api.secrets"))
                 .because("features change for different reasons; what two of them share is said in the store"));
     }
@@ -242,7 +243,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
         check(classes().that().resideInAPackage(in("overview")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("overview"), in("store"), in("argument"), in("security"),
                         in("registry"), in("registry.name"), in("registry.instance"), in("registry.health"),
-                        in("config.."), in("coordination"), in("rollout.."), in("loglevel"),
+                        in("config.."), in("coordination"), in("rollout.."), in("loglevel"), in("history"),
                         "dev.roster.api.overview", "dev.roster.api.secrets", "dev.roster.api.logging",
                         "dev.roster.routing",
                         "com.github.benmanes.caffeine.."))

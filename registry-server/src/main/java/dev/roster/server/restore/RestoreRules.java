@@ -65,7 +65,7 @@ public final class RestoreRules implements Restoration.Rules {
     }
 
     private void keepProcessesAndSecrets(NextState next) {
-        LiveInstances.keep(store, next);
+        LiveInstances.keep(store, next.view(), next.present(), next.now(), next::forEach);
         ReadView backup = next.view();
         if (next.isOwn()) {
             // Drafts and credentials that stay may need a newer data key, and the master key may have been rotated.

@@ -78,7 +78,7 @@ class ForceNewClusterCommandTest {
     @Test
     void saysWhatThereIsAndChangesNothingUntilItIsConfirmed() throws IOException {
         assertThat(force()).isEqualTo(1);
-        assertThat(said()).contains("has the data of a, of a cluster of [a]: 1 keys at revision 2.",
+        assertThat(said()).contains("has the data of a, of a cluster of [a]: 2 keys at revision 2.",
                 "It last heard of a change of the log at ", "Whatever the others acknowledged without a is lost",
                 "Nothing was changed.", CONFIRMATION);
         assertIsAsItWas();
@@ -157,7 +157,7 @@ class ForceNewClusterCommandTest {
         Path file = folder.resolve("one.backup");
 
         assertThat(run("backup", file.toString(), "--roster.data-dir=" + data)).as(said()).isZero();
-        assertThat(said()).contains("revision 2 of a, 1 keys");
+        assertThat(said()).contains("revision 2 of a, 2 keys");
         assertIsAsItWas();
 
         assertThat(run("backup", folder.resolve("other").toString(), "--roster.data-dir=" + data, "--url=http://x"))

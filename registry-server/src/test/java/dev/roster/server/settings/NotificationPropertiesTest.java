@@ -74,8 +74,8 @@ class NotificationPropertiesTest {
         Files.writeString(url, "https://example.org/new\n");
 
         assertThat(receiver.url().get()).hasPath("/new");
-        assertThat(receiver.events()).hasSize(EventType.values().length - 2)
-                .doesNotContain(EventType.ROLLOUT_PROGRESSED, EventType.SECRET_ROTATED);
+        assertThat(receiver.events()).hasSize(EventType.values().length - 3)
+                .doesNotContain(EventType.CONFIG_PUBLISHED, EventType.ROLLOUT_PROGRESSED, EventType.SECRET_ROTATED);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.Lineage;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.RestoreMark;
@@ -91,13 +92,13 @@ class ClusterPagesTest extends ConsoleTest {
         try {
             restore(backup, "replace-everything");
 
-            assertThat(shown()).contains("The backup was restored, which ended all sessions");
-            browser.press(browser.button("Sign in"), Map.of("username", "admin", "password", adminPassword()));
+            assertThat(browser.page().text()).contains("The state before it is saved as");
             assertThat(browser.location()).isEqualTo("/console/audit?what=cluster");
             assertThat(browser.open("/console/ns/default/activity").text()).contains("A backup was restored");
         } finally {
             // The other tests of this server expect version numbers that begin with 1.
-            Outcome.await(AuditContext.outside(() -> store.commit(Txn.of(new Operation.DeleteKeys(RestoreMark.KEY)))));
+            Outcome.await(AuditContext.outside(() -> store
+                    .commit(Txn.of(new Operation.DeleteKeys(RestoreMark.KEY), new Operation.DeleteKeys(Lineage.KEY)))));
         }
         assertThat(send(here("/configs/later")).statusCode()).isEqualTo(404);
         assertThat(keptFiles()).isEmpty();
@@ -154,12 +155,13 @@ class ClusterPagesTest extends ConsoleTest {
     }
 
     private void restore(byte[] file, String confirmation) {
-        browser.upload(browser.button("Replace everything"), Map.of("confirm", confirmation), "file", file);
+        browser.upload(browser.button("Restore"), Map.of("confirm", confirmation), "file", file);
     }
 
     private static List<Path> keptFiles() throws IOException {
         try (Stream<Path> files = Files.walk(dataDirectory())) {
-            return files.filter(file -> file.toString().endsWith(".backup")).toList();
+            return files.filter(file -> file.toString().endsWith(".backup")
+                    && !file.getFileName().toString().startsWith("before-restore-")).toList();
         }
     }
 

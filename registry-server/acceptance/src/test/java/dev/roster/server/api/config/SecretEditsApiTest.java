@@ -72,7 +72,7 @@ class SecretEditsApiTest extends NamespaceTest {
     void aSecretInALineStaysOneWhenACallerWhoCannotReadItTriesAgain(String format) {
         admin().publish("orders", format, "<a>\n</a>\n");
         admin().publish("orders", format, "<a>\n<password>{secret}hunter2{/secret}</password>\n</a>\n");
-        admin().ok("POST", "/configs/orders/rollback", "{'toVersion': 1}");
+        admin().ok("POST", "/configs/orders/rollback", "{'toVersion': 1, 'restoreSecrets': true}");
 
         user("pipeline", "editor", false).publish("orders", format, "<a>\n<password>hunter2</password>\n</a>\n");
 
@@ -88,7 +88,7 @@ class SecretEditsApiTest extends NamespaceTest {
         admin().publish("orders", format, text.formatted("changeme"));
         admin().publish("orders", format,
                 text.formatted("{secret}hunter2" + (format.equals("yaml") ? "" : "{/secret}")));
-        admin().ok("POST", "/configs/orders/rollback", "{'toVersion': 1}");
+        admin().ok("POST", "/configs/orders/rollback", "{'toVersion': 1, 'restoreSecrets': true}");
 
         pipeline.publish("orders", format, text.formatted("changeme") + "\n");
         assertThat(admin().masked("orders")).contains("changeme");

@@ -193,7 +193,8 @@ class StoppingApiTest extends NamespaceTest {
         assertThat(evaluated("a")).isEqualTo("DISABLED");
         assertThat(admin().read("/emergency-publications").get("items")).hasSize(3);
         assertThat(List.of(pager.status("PUT", STATE, "{'enabled': true, " + reason + "}"),
-                pager.status("POST", "/configs/" + FLAGS + "/rollback", "{'toVersion': 1, " + reason + "}"),
+                pager.status("POST", "/configs/" + FLAGS + "/rollback",
+                        "{'toVersion': 1, 'enableFlags': true, " + reason + "}"),
                 pager.status("POST", "/configs/billing/rollback", "{'toVersion': 1, " + reason + "}"),
                 pager.status("PUT", "/configs/orders", "{" + document("yaml", "a: 4\n") + ", " + reason + "}")))
                 .containsOnly(403);

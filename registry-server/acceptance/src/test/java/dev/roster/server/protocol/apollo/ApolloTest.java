@@ -123,7 +123,7 @@ class ApolloTest extends ServerTest {
 
         String rollback = "envs/PRO/releases/" + JsonMapper.shared().readTree(release).required("id") + "/rollback";
         open(200, "PUT", rollback, "");
-        assertThat(send(served).body()).isEqualTo(before);
+        assertThat(send(served).body()).as("secrets stay").isEqualTo(before.replace("old", "hidden"));
         assertThat(open(400, "PUT", rollback, "")).contains("active release");
         assertThat(send(anonymous("/openapi/v1/" + namespace)).statusCode()).isEqualTo(401);
         assertThat(open(400, "GET", namespace.replace("/pro/", "/DEV/"), ""))

@@ -1,6 +1,5 @@
 package dev.roster.server.registry;
 
-import dev.roster.server.backup.NextState;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.Key;
@@ -11,11 +10,13 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Value;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Puts into a restored state what is known about instances now, because processes do not go back with a backup.
@@ -28,19 +29,25 @@ public final class LiveInstances {
     private static final Key ABSENT = Key.of("cluster/restore/replaced/");
 
     private final Store store;
-    private final NextState next;
+    private final Instant now;
     private final ReadView backup;
     private final ReadView present;
 
-    private LiveInstances(Store store, NextState next) {
-        this.store = store;
-        this.next = next;
-        this.backup = next.view();
-        this.present = next.present();
+    /** Changes the restored state by what a rule derives from each key of a range. */
+    @FunctionalInterface
+    public interface Changes {
+        void forEach(ReadView source, KeyRange range, Function<KeyValue, List<? extends Operation>> rule);
     }
 
-    public static void keep(Store store, NextState next) {
-        LiveInstances live = new LiveInstances(store, next);
+    private LiveInstances(Store store, ReadView backup, ReadView present, Instant now) {
+        this.store = store;
+        this.backup = backup;
+        this.present = present;
+        this.now = now;
+    }
+
+    public static void keep(Store store, ReadView backup, ReadView present, Instant now, Changes next) {
+        LiveInstances live = new LiveInstances(store, backup, present, now);
         next.forEach(live.present, KeyRange.prefix(ABSENT.concat(RegistryKeys.all().from())), copy -> live.remember(
                 Key.of(copy.key().utf8().substring(ABSENT.size()))));
         next.forEach(live.present, RegistryKeys.all(), stored -> live.remember(stored.key()));
@@ -120,6 +127,6 @@ public final class LiveInstances {
                 .map(HostRecord::read).orElse(null);
         return Objects.equals(maintenance, instance.interventions().maintenance())
                 ? stored.value()
-                : InstanceRecord.write(instance.with(instance.interventions().during(maintenance), next.now()));
+                : InstanceRecord.write(instance.with(instance.interventions().during(maintenance), now));
     }
 }

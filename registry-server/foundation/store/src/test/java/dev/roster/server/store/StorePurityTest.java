@@ -111,7 +111,8 @@ class StorePurityTest {
         // These run inside StateMachine.apply, or build a state that nobody sees before it is whole.
         noClasses().that().resideInAPackage("dev.roster.server.store..").and().doNotHaveSimpleName("KeySpace").and()
                 .doNotHaveSimpleName("RevisionWriter").and().doNotHaveSimpleName("Contents").and()
-                .doNotHaveSimpleName("KeySpaceImageReader").and().doNotHaveSimpleName("Loader").should()
+                .doNotHaveSimpleName("KeySpaceImageReader").and().doNotHaveSimpleName("Loader").and()
+                .doNotHaveSimpleName("DraftContents").should()
                 .callCodeUnitWhere(changes)
                 .because("a change outside the log is a change that the other replicas do not make").check(STORE);
     }
