@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ProblemTableTest {
-    private final ProblemTable table = new ProblemTable(List.of(new StoreProblems(), new AccessProblems()));
+    private final ProblemTable table = new ProblemTable(List.of(new StoreProblems()));
 
     @ParameterizedTest
     @MethodSource("permitted")

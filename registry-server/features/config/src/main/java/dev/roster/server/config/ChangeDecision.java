@@ -2,7 +2,6 @@ package dev.roster.server.config;
 
 import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
-import dev.roster.server.config.ConfigException.UndoConflictException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
 import dev.roster.server.config.ConfigException.VersionRequiredException;
@@ -88,7 +87,9 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
         compares.addAll(referenced.compares());
         FlagStops stops = next.action == Action.STAGED || !FlagStops.isSet(state.item())
                 ? null
-                : FlagStops.of(view, state.item()).after(entry, next.content);
+                : FlagStops.of(view, state.item()).after(entry, next.content,
+                        change instanceof ItemChange.Publish publish
+                                && !(publish.expected() instanceof Expectation.Version));
         return new ChangeDecision(state, entry, requested.action, sealed.content(), compares,
                 Pruning.operations(view, state, entry),
                 referenced.values(), stops, requested.kept);
@@ -145,7 +146,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
             return new Next(Action.PUBLISHED, publication.format(), publication.content(), null, publication.comment());
         }
         FlagStops stops = FlagStops.of(view, state.item());
-        List<String> killed = stops.enabledBy(publication.content());
+        List<String> killed = stops.enabledByFile(publication.content());
         return new Next(Action.PUBLISHED, publication.format(), stops.keepDisabled(publication.content(), killed), null,
                 publication.comment(),
                 killed.stream().map(flag -> new Note(state.item().name(), flag, Reason.DISABLED_FLAG)).toList());
@@ -217,12 +218,12 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
         Text text = undo.text();
         List<Note> kept = Stream.concat(undo.kept().stream(), undo.conflicts().stream()).distinct().toList();
         if (text == null || kept.stream().anyMatch(note -> note.name() == null)) {
-            throw new UndoConflictException("Version " + version + " of " + item
+            throw ConfigException.undoConflict("Version " + version + " of " + item
                     + " has other secrets, and the current ones cannot be kept in it."
                     + " To bring back its secrets too, set restoreSecrets");
         }
         if (!kept.isEmpty() && text.equals(Text.of(current))) {
-            throw new UndoConflictException(
+            throw ConfigException.undoConflict(
                     "Version " + version + " of " + item + " differs only in secrets or disabled flags, such as "
                             + kept.getFirst().name()
                             + ", which a rollback keeps. To take them back, set restoreSecrets or enableFlags");

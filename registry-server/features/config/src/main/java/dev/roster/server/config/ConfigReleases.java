@@ -3,7 +3,6 @@ package dev.roster.server.config;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.FollowsGitException;
-import dev.roster.server.config.ConfigException.ItemContendedException;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
 import dev.roster.server.config.ConfigException.ReviewRequiredException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
@@ -344,7 +343,7 @@ public final class ConfigReleases {
                 proposal.add(pushed);
                 return propose.get();
             }));
-        }).orElseThrow(() -> new ItemContendedException(last.get().changes().getFirst().item()));
+        }).orElseThrow(() -> ConfigException.contended(last.get().changes().getFirst().item()));
     }
 
     /** If there is no repository, the proposal is made to depend on that. */
@@ -413,7 +412,7 @@ public final class ConfigReleases {
      * Returns the version of an item that was current at a time.
      *
      * @throws ItemNotFoundException if the item did not exist then
-     * @throws ConfigException.HistoryPrunedException if that is no longer known
+     * @throws ConfigException if that is no longer known
      */
     public Release getRelease(Caller caller, ItemKey item, Instant at) {
         return new ItemHistory(view(caller, item), item).findAt(at).orElseThrow(() -> new ItemNotFoundException(item));

@@ -2,7 +2,6 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.ConfigException.HistoryPrunedException;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
 import dev.roster.server.config.ReleaseEntry.Action;
@@ -297,10 +296,12 @@ public final class ConfigView {
         return FlagStops.of(view, item);
     }
 
-    /** Throws {@link HistoryPrunedException} for a time whose changes a restore has replaced. */
+    /** Throws {@link ConfigException} for a time whose changes a restore has replaced. */
     public void requireKnown(Instant time) {
         Lineage.gapAt(view, time).ifPresent(gap -> {
-            throw new HistoryPrunedException(time, gap);
+            throw ConfigException.historyPruned("What was in effect at " + time
+                    + " is not known: the restore of a backup has replaced the changes from " + gap.from() + " to "
+                    + gap.to());
         });
     }
 

@@ -2,7 +2,6 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.ConfigException.ItemContendedException;
 import dev.roster.server.config.ConfigException.NothingToReviewException;
 import dev.roster.server.config.ConfigException.OwnReviewException;
 import dev.roster.server.security.AccessScope.Kind;
@@ -136,7 +135,7 @@ public final class Emergencies {
                     List.of(Compare.modifiedAt(stored.key(), stored.modified())), operations, List.of()))).succeeded()
                             ? Optional.of(after)
                             : Optional.empty();
-        }).orElseThrow(() -> new ItemContendedException(item));
+        }).orElseThrow(() -> ConfigException.contended(item));
     }
 
     /** Rejects an emergency publication if too many await review. */

@@ -2,7 +2,6 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.ConfigException.ItemContendedException;
 import dev.roster.server.config.HistoryPolicies.HistoryPolicy;
 import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.security.AccessScope;
@@ -77,7 +76,7 @@ public final class HistoryPurges {
         }
         return OptimisticChange.byThePresent(store, view -> tryToPurge(view, namespace, deletedItems, listed))
                 .orElseThrow(
-                        () -> new ItemContendedException(new ItemKey(namespace, listed.keySet().iterator().next())));
+                        () -> ConfigException.contended(new ItemKey(namespace, listed.keySet().iterator().next())));
     }
 
     private Optional<List<Purged>> tryToPurge(ReadView view, NamespaceName namespace, boolean deletedItems,

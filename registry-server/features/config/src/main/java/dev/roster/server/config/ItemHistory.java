@@ -1,6 +1,5 @@
 package dev.roster.server.config;
 
-import dev.roster.server.config.ConfigException.HistoryPrunedException;
 import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Operation;
@@ -46,12 +45,12 @@ public final class ItemHistory {
     /**
      * Returns the version that was current at a time; empty if the item did not exist.
      *
-     * @throws HistoryPrunedException if that is no longer known
+     * @throws ConfigException if that is no longer known
      */
     public Optional<Release> findAt(Instant time) {
         Past past = at(time);
         if (!past.known) {
-            throw new HistoryPrunedException(item, time);
+            throw ConfigException.historyPruned("The history of " + item + " no longer reaches back to " + time);
         }
         return Optional.ofNullable(past.release);
     }

@@ -55,7 +55,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
         String document = content;
         format.check(document, uniqueKeys).map(flaw -> withQuoteHint(format, document, flaw)).ifPresent(flaw -> {
             throw SecretText.concerns(document)
-                    ? new InvalidDocumentException(format, ErrorKinds.withoutValues(format, document, flaw), "")
+                    ? new InvalidDocumentException(ErrorKinds.withoutValues(format, document, flaw), "")
                     : refused(format, document, flaw);
         });
         requireStart(format, document);
@@ -120,7 +120,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
     }
 
     private static InvalidDocumentException refused(DocumentFormat format, String content, DocumentError flaw) {
-        return new InvalidDocumentException(format, flaw, SecretText.concerns(content)
+        return new InvalidDocumentException(flaw, SecretText.concerns(content)
                 ? ""
                 : content.lines().skip(flaw.line() - 1L).findFirst().orElse(""));
     }

@@ -2,7 +2,6 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.ConfigException.TooManyItemsException;
 import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.secret.KeptSecrets;
 import dev.roster.server.config.secret.ReferenceRules;
@@ -144,7 +143,7 @@ public final class WriteRules {
             KeyRange items = ConfigKeys.heads(namespace, "");
             long left = most - view.count(items) - added;
             if (left < 0) {
-                throw new TooManyItemsException(namespace, most);
+                throw ConfigException.tooManyItems(namespace, most);
             }
             NamespaceQuota.grownByAtMost(left, items, view).ifPresent(proposal::require);
         }

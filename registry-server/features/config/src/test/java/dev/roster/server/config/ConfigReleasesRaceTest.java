@@ -52,7 +52,7 @@ class ConfigReleasesRaceTest {
         ConfigReleases second = releases(before(() -> publish(releases, "a: 1", NONE)));
 
         assertThatThrownBy(() -> publish(second, "a: 2", NONE)).isInstanceOfSatisfying(VersionRequiredException.class,
-                e -> assertThat(e.currentVersion()).isEqualTo(1));
+                e -> assertThat(e.report().currentVersion()).isEqualTo(1));
         assertThat(releases.getRelease(EDITOR, ITEM).content()).isEqualTo("a: 1");
     }
 
@@ -63,7 +63,7 @@ class ConfigReleasesRaceTest {
 
         assertThatThrownBy(() -> publish(second, "a: 3", new Expectation.Version(1)))
                 .isInstanceOfSatisfying(VersionMismatchException.class,
-                        e -> assertThat(e.currentVersion()).isEqualTo(2));
+                        e -> assertThat(e.report().currentVersion()).isEqualTo(2));
         assertThat(releases.getRelease(EDITOR, ITEM).content()).isEqualTo("a: 2");
     }
 
@@ -99,7 +99,8 @@ class ConfigReleasesRaceTest {
         ConfigReleases second = releases(before(() -> releases.delete(EDITOR, ITEM, 1L)));
 
         assertThatThrownBy(() -> publish(second, "a: 2", new Expectation.Version(1)))
-                .isInstanceOfSatisfying(VersionMismatchException.class, e -> assertThat(e.currentVersion()).isNull());
+                .isInstanceOfSatisfying(VersionMismatchException.class,
+                        e -> assertThat(e.report().currentVersion()).isNull());
     }
 
     @Test
@@ -176,7 +177,7 @@ class ConfigReleasesRaceTest {
                 published++;
             } catch (VersionMismatchException e) {
                 // Another author was faster: that is what the race is for.
-                assertThat(e.currentVersion()).isGreaterThan(seen);
+                assertThat(e.report().currentVersion()).isGreaterThan(seen);
             }
         }
         return published;

@@ -109,7 +109,7 @@ class ConfigReleasesTest {
         publish("a: 1", NONE);
 
         assertUnchanged(() -> assertThatThrownBy(() -> publish("a: 2", NONE)).isInstanceOfSatisfying(
-                VersionRequiredException.class, e -> assertThat(e.currentVersion()).isEqualTo(1)));
+                VersionRequiredException.class, e -> assertThat(e.report().currentVersion()).isEqualTo(1)));
     }
 
     @Test
@@ -171,7 +171,7 @@ class ConfigReleasesTest {
             for (long version : new long[]{0, 2, 4, Long.MAX_VALUE}) {
                 assertThatThrownBy(() -> releases.rollBack(EDITOR, ITEM, 3L, version, null))
                         .isInstanceOfSatisfying(VersionNotFoundException.class,
-                                e -> assertThat(e.version()).isEqualTo(version));
+                                e -> assertThat(e).hasMessageStartingWith("Version " + version + " "));
             }
             assertThatThrownBy(() -> releases.rollBack(EDITOR, item("other"), 1L, 1, null))
                     .isInstanceOf(ItemNotFoundException.class);
@@ -251,7 +251,7 @@ class ConfigReleasesTest {
             assertMismatch(() -> releases.undelete(EDITOR, item("gone"), 1L, null), 2L);
             assertThatThrownBy(() -> releases.undelete(EDITOR, item("gone"), null, null))
                     .isInstanceOfSatisfying(VersionRequiredException.class,
-                            e -> assertThat(e.currentVersion()).isEqualTo(2));
+                            e -> assertThat(e.report().currentVersion()).isEqualTo(2));
             assertThatThrownBy(() -> releases.undelete(READER, item("gone"), 2L, null))
                     .isInstanceOf(ForbiddenException.class);
         });
@@ -360,7 +360,7 @@ class ConfigReleasesTest {
 
     private static void assertMismatch(Runnable change, Long current) {
         assertThatThrownBy(change::run).isInstanceOfSatisfying(VersionMismatchException.class,
-                e -> assertThat(e.currentVersion()).isEqualTo(current));
+                e -> assertThat(e.report().currentVersion()).isEqualTo(current));
     }
 
     private static ItemKey item(String name) {

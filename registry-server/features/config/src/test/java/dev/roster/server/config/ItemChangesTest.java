@@ -24,7 +24,6 @@ import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -129,7 +128,7 @@ class ItemChangesTest {
         assertThatThrownBy(() -> raced.apply(EDITOR,
                 List.of(publish("b", "x: 1", NEW), publish("a", "x: 3", new Expectation.Version(1)))))
                 .isInstanceOfSatisfying(VersionMismatchException.class,
-                        e -> assertThat(e.currentVersion()).isEqualTo(2));
+                        e -> assertThat(e.report().currentVersion()).isEqualTo(2));
         assertThat(releases.findRelease(EDITOR, item("b"))).isEmpty();
     }
 
@@ -154,7 +153,8 @@ class ItemChangesTest {
         rules.set(ADMIN, NamespaceName.DEFAULT, 0, new ReviewRules(true, 1, true, 0));
 
         assertThatThrownBy(() -> rules.set(ADMIN, NamespaceName.DEFAULT, 0, ReviewRules.DEFAULT))
-                .isInstanceOfSatisfying(RulesMismatchException.class, e -> assertThat(e.currentNumber()).isEqualTo(1));
+                .isInstanceOfSatisfying(RulesMismatchException.class,
+                        e -> assertThat(e.report().currentVersion()).isEqualTo(1));
         assertThatThrownBy(() -> rules.set(EDITOR, NamespaceName.DEFAULT, 1, ReviewRules.DEFAULT))
                 .isInstanceOf(ForbiddenException.class);
         assertThatThrownBy(() -> new ReviewRules(true, 6, false, 0)).isInstanceOf(InvalidArgumentException.class);

@@ -15,9 +15,8 @@ class PublicationTest {
     void refusesADocumentThatItsFormatDoesNotAllow() {
         assertThatThrownBy(() -> new Publication(DocumentFormat.YAML, "a: 1\n b: 2\n", null))
                 .isInstanceOfSatisfying(InvalidDocumentException.class, e -> {
-                    assertThat(e.format()).isEqualTo(DocumentFormat.YAML);
                     assertThat(e.flaw().line()).isEqualTo(2);
-                    assertThat(e.line()).isEqualTo(" b: 2");
+                    assertThat(e.report().violations().getFirst().value()).isEqualTo(" b: 2");
                 });
     }
 
@@ -77,7 +76,7 @@ class PublicationTest {
                 .isInstanceOfSatisfying(InvalidDocumentException.class, e -> {
                     assertThat(e.flaw().line()).isEqualTo(4);
                     assertThat(e.flaw().column()).isEqualTo(3);
-                    assertThat(e.line()).isEqualTo("  profiles: prod");
+                    assertThat(e.report().violations().getFirst().value()).isEqualTo("  profiles: prod");
                 });
         assertThatThrownBy(() -> new Publication(DocumentFormat.PROPERTIES,
                 "server.port=8080\n#---\n# production\nserver.port=80\n", null))

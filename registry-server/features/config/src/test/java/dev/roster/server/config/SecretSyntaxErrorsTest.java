@@ -50,7 +50,7 @@ class SecretSyntaxErrorsTest {
 
         assertThat(rejected.flaw().line()).isEqualTo(line);
         assertThat(rejected.flaw().problem()).startsWith(kind).endsWith(HIDDEN);
-        assertThat(rejected.flaw() + rejected.getMessage() + rejected.line()).doesNotContain("hunter");
+        assertThat(rejected.flaw() + rejected.getMessage() + rejected.report()).doesNotContain("hunter");
     }
 
     /** Names and values consist of Cyrillic letters, which no message of ours has. */
@@ -72,7 +72,7 @@ class SecretSyntaxErrorsTest {
                 if (text.indexOf("{secret}") >= 0 && format.check(text.toString()).isPresent()) {
                     InvalidDocumentException e = catchThrowableOfType(InvalidDocumentException.class,
                             () -> new Publication(format, text.toString(), null));
-                    assertThat(e.flaw() + e.getMessage() + e.line()).as("seed %d: %s", seed, text).isASCII();
+                    assertThat(e.flaw() + e.getMessage() + e.report()).as("seed %d: %s", seed, text).isASCII();
                     rejected++;
                 }
             }

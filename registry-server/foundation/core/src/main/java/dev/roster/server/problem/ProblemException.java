@@ -3,14 +3,11 @@ package dev.roster.server.problem;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a request with a problem that belongs to no feature, such as an invalid header. */
-public final class ProblemException extends RuntimeException {
+public final class ProblemException extends ReportedException {
     private static final long serialVersionUID = 1L;
 
-    private final transient ProblemReport report;
-
     public ProblemException(ProblemReport report) {
-        super(report.kind().code() + ": " + report.detail());
-        this.report = report;
+        super(report.kind().code() + ": " + report.detail(), report);
     }
 
     /** Reports one invalid field. The value is null if it was absent or is secret. */
@@ -18,7 +15,4 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(ProblemReport.invalidArgument(field, value, expected));
     }
 
-    public ProblemReport report() {
-        return report;
-    }
 }

@@ -1,7 +1,7 @@
 package dev.roster.server.problem;
 
 /**
- * Maps the exceptions of one sealed family to problems. {@link #report} is a {@code switch} without {@code default}, so
+ * Maps the exceptions of one sealed family to problems, where they are no {@link ReportedException}. {@link #report} is a {@code switch} without {@code default}, so
  * a new exception does not compile until it has a problem. Families must not overlap.
  *
  * @param <E> the root of the family

@@ -24,7 +24,7 @@ public final class ProblemTable {
     /** Returns the problem, empty if the exception belongs to no family. */
     public Optional<ProblemReport> find(Throwable thrown) {
         Throwable exception = unwrap(thrown);
-        if (exception instanceof ProblemException problem) {
+        if (exception instanceof ReportedException problem) {
             return Optional.of(problem.report());
         }
         for (ProblemMapping<?> mapping : mappings) {

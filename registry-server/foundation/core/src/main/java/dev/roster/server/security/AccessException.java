@@ -1,31 +1,33 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ReportedException;
 import java.time.Duration;
 
 /** A denied request, or a rejected change of users or tokens. Nothing was changed. */
-public abstract sealed class AccessException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
+@SuppressWarnings("serial")
+public abstract sealed class AccessException extends ReportedException {
+    AccessException(ProblemKind kind, String detail) {
+        super(ProblemReport.of(kind, detail));
+    }
 
-    AccessException(String message) {
-        super(message);
+    AccessException(ProblemKind kind, String detail, Duration retryAfter) {
+        super(ProblemReport.of(kind, detail).withRetryAfter(retryAfter));
     }
 
     /** The change conflicts with the current state of users and tokens. */
     public static final class AccessConflictException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
         public AccessConflictException(String message) {
-            super(message);
+            super(ProblemKind.CONFLICT, message);
         }
     }
 
     /** The caller is authenticated but not authorized. */
     public static final class ForbiddenException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
         private ForbiddenException(String message) {
-            super(message);
+            super(ProblemKind.FORBIDDEN, message);
         }
 
         /** Denies access, stating which role is missing and who can grant it, without naming users. */
@@ -97,45 +99,33 @@ public abstract sealed class AccessException extends RuntimeException {
 
     /** The identity provider is unreachable, so the credentials could not be checked. */
     public static final class ProviderAwayException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
-        private final Duration retryAfter;
-
         /**
          * Creates the exception.
          *
          * @param provider the unreachable provider
          */
         public ProviderAwayException(String provider, Duration retryAfter) {
-            super("The credentials cannot be verified now, because " + provider
-                    + " does not respond to this member or denies its requests; local users, tokens and applications still work");
-            this.retryAfter = retryAfter;
-        }
-
-        public Duration retryAfter() {
-            return retryAfter;
+            super(ProblemKind.PROVIDER_AWAY, "The credentials cannot be verified now, because " + provider
+                    + " does not respond to this member or denies its requests; local users, tokens and applications still work",
+                    retryAfter);
         }
     }
 
     /** There is no such application identity. */
     public static final class ApplicationNotFoundException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
         public ApplicationNotFoundException(ApplicationName name) {
-            super("no application " + name + "; create it first");
+            super(ProblemKind.HOLDER_NOT_FOUND, "no application " + name + "; create it first");
         }
     }
 
     /** The console session has ended, or never existed. */
     public static final class ConsoleSessionNotFoundException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
         ConsoleSessionNotFoundException() {
             this("no console session has this handle; sign in again");
         }
 
         private ConsoleSessionNotFoundException(String message) {
-            super(message);
+            super(ProblemKind.SESSION_NOT_FOUND, message);
         }
 
         static ConsoleSessionNotFoundException ofId() {
@@ -145,76 +135,52 @@ public abstract sealed class AccessException extends RuntimeException {
 
     /** There is no such group. */
     public static final class GroupNotFoundException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
         public GroupNotFoundException(UserName name) {
-            super("no group " + name);
+            super(ProblemKind.HOLDER_NOT_FOUND, "no group " + name);
         }
     }
 
     /** The grantee does not exist. */
     public static final class HolderNotFoundException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
         public HolderNotFoundException(Grantee holder) {
-            super("no " + holder);
+            super(ProblemKind.HOLDER_NOT_FOUND, "no " + holder);
         }
     }
 
     /** The change would leave no admin. */
     public static final class LastAdminException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
         public LastAdminException(UserName name) {
-            super("user " + name + " is the last admin and can be neither deleted nor given a lower role");
+            super(ProblemKind.CONFLICT,
+                    "user " + name + " is the last admin and can be neither deleted nor given a lower role");
         }
     }
 
     /** There is no such token, or it is not the caller's. */
     public static final class TokenNotFoundException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
         public TokenNotFoundException(TokenId id) {
-            super("no token " + id);
+            super(ProblemKind.TOKEN_NOT_FOUND, "no token " + id);
         }
     }
 
     /** Too many logins have failed for a user or from an address; attempts are rejected for a while. */
     public static final class TooManyAttemptsException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
-        private final Duration retryAfter;
-
         public TooManyAttemptsException(Duration retryAfter) {
-            super("too many failed log-ins, try again in " + Math.max(1, retryAfter.toSeconds()) + " s");
-            this.retryAfter = retryAfter;
-        }
-
-        public Duration retryAfter() {
-            return retryAfter;
+            super(ProblemKind.TOO_MANY_REQUESTS,
+                    "too many failed log-ins, try again in " + Math.max(1, retryAfter.toSeconds()) + " s", retryAfter);
         }
     }
 
     /** The credentials are missing or invalid. The message does not reveal which part is wrong. */
     public static final class UnauthenticatedException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
         public UnauthenticatedException(String message) {
-            super(message);
+            super(ProblemKind.UNAUTHENTICATED, message);
         }
     }
 
     /** This member cannot check the credentials right now. They may be valid. */
     public static final class UndecidedException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
-        private final boolean busy;
-        private final Duration retryAfter;
-
         private UndecidedException(String message, boolean busy, Duration retryAfter) {
-            super(message);
-            this.busy = busy;
-            this.retryAfter = retryAfter;
+            super(busy ? ProblemKind.OVERLOADED : ProblemKind.NO_LEADER, message, retryAfter);
         }
 
         /** For a member whose replica may lack the user or token, or have an old password. */
@@ -236,23 +202,12 @@ public abstract sealed class AccessException extends RuntimeException {
             return new UndecidedException("The account of " + name + " could not be stored yet, which review needs;"
                     + " the member's log has the cause. Try again", false, retryAfter);
         }
-
-        /** Returns whether the member is overloaded; otherwise it lacks a leader or data. */
-        public boolean isBusy() {
-            return busy;
-        }
-
-        public Duration retryAfter() {
-            return retryAfter;
-        }
     }
 
     /** There is no such user. */
     public static final class UserNotFoundException extends AccessException {
-        private static final long serialVersionUID = 1L;
-
         public UserNotFoundException(UserName name) {
-            super("no user " + name);
+            super(ProblemKind.USER_NOT_FOUND, "no user " + name);
         }
     }
 }

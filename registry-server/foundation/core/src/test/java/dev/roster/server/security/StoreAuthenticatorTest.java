@@ -187,7 +187,7 @@ class StoreAuthenticatorTest {
 
         assertThat(failures.await("eve", 10)).isEqualTo(Duration.ofSeconds(6));
         assertThatExceptionOfType(TooManyAttemptsException.class).isThrownBy(() -> failures.await("eve", 10))
-                .satisfies(e -> assertThat(e.retryAfter()).isEqualTo(Duration.ofSeconds(12)));
+                .satisfies(e -> assertThat(e.report().retryAfter()).isEqualTo(Duration.ofSeconds(12)));
         fixture.advance(FailedLogins.WINDOW);
         assertThat(failures.await("eve", 10)).isZero();
     }
@@ -245,7 +245,7 @@ class StoreAuthenticatorTest {
     private static void assertUndecided(StoreAuthenticator authenticator, Credentials credentials) {
         assertThatExceptionOfType(UndecidedException.class)
                 .isThrownBy(() -> authenticator.authenticate(credentials, "192.0.2.7"))
-                .satisfies(e -> assertThat(e.retryAfter()).isPositive());
+                .satisfies(e -> assertThat(e.report().retryAfter()).isPositive());
     }
 
     @Test

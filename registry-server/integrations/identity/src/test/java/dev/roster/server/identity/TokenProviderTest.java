@@ -144,7 +144,7 @@ class TokenProviderTest {
                 new TestProvider.Keys().present());
         for (int i = 0; i < 100; i++) {
             assertThatExceptionOfType(ProviderAwayException.class).isThrownBy(() -> identify(unknown))
-                    .satisfies(e -> assertThat(e.retryAfter()).isEqualTo(SigningKeys.PAUSE));
+                    .satisfies(e -> assertThat(e.report().retryAfter()).isEqualTo(SigningKeys.PAUSE));
         }
         assertThat(fetched).hasValue(2);
         clock.advance(SigningKeys.PAUSE);

@@ -6,7 +6,6 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
-import dev.roster.server.config.ConfigException.ItemContendedException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigView;
@@ -91,7 +90,7 @@ public final class FlagSwitch {
                 }
             }
         }
-        throw new ItemContendedException(item);
+        throw ConfigException.contended(item);
     }
 
     /** Returns the gray release by which the default plan releases the change of a revision, if it does. */
@@ -198,7 +197,7 @@ public final class FlagSwitch {
         NamespaceName namespace = request.item.namespace();
         return revision(releases.commit(view -> {
             if (view.find(GitMark.of(namespace)).isEmpty()) {
-                throw new ItemContendedException(request.item);
+                throw ConfigException.contended(request.item);
             }
             return new ChangePlan(request.caller, List.of(change),
                     List.of(Compare.exists(GitMark.of(namespace)), GitOverrides.unchanged(view, namespace)),

@@ -98,7 +98,7 @@ final class PublicationReader {
             String field = e.field().equals("item") ? "name" : e.field();
             throw ProblemException.invalidArgument(place + field, e.value(), e.expected());
         } catch (InvalidDocumentException e) {
-            throw new ProblemException(ConfigProblems.invalidDocument(place, e));
+            throw new ProblemException(e.reportAt(place));
         }
     }
 }

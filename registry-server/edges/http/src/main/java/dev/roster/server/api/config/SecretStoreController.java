@@ -5,7 +5,7 @@ import dev.roster.api.secrets.ReferenceStatus;
 import dev.roster.api.secrets.SecretStore;
 import dev.roster.api.secrets.SecretStoreRequest;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.ConfigException.SecretStoreNotFoundException;
+import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.reference.SecretStores;
 import dev.roster.server.feed.ReadFence;
@@ -120,7 +120,7 @@ final class SecretStoreController {
 
     private SecretStore read(Caller caller, NamespaceName namespace, String store) {
         return stores.find(caller, namespace, store)
-                .orElseThrow(() -> new SecretStoreNotFoundException(namespace, store));
+                .orElseThrow(() -> ConfigException.noSecretStore(namespace, store));
     }
 
     /** A {@code ResponseEntity} could become a 304, although the tag covers only the settings and not a failure. */

@@ -1,7 +1,5 @@
 package dev.roster.server.api.config;
 
-import dev.roster.server.config.ConfigException;
-import dev.roster.server.config.ConfigException.GitMismatchException;
 import dev.roster.server.config.ConfigException.RulesMismatchException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ItemChange.Expectation;
@@ -137,8 +135,7 @@ final class VersionTag {
             try {
                 return change.get();
             } catch (VersionMismatchException | RulesMismatchException | ChangeSetMismatchException
-                    | GrayReleaseMismatchException | CheckMismatchException | GitMismatchException
-                    | ConfigException.SecretStoreMismatchException e) {
+                    | GrayReleaseMismatchException | CheckMismatchException e) {
                 if (left <= 1) {
                     throw e;
                 }

@@ -247,7 +247,7 @@ public final class ChangeSetPublisher {
     }
 
     private static String outdated(VersionMismatchException e) {
-        Long current = e.currentVersion();
+        Long current = e.report().currentVersion();
         String happened = current == null ? " was deleted" : " got version " + current;
         return "Item " + e.item().name() + happened
                 + " after its draft was written. Bring the draft up to date, then publish or schedule it again.";

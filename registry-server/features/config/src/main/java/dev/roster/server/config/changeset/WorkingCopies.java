@@ -1,6 +1,6 @@
 package dev.roster.server.config.changeset;
 
-import dev.roster.server.config.ConfigException.ItemContendedException;
+import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
@@ -83,7 +83,7 @@ public final class WorkingCopies {
         var _ = OptimisticChange.byThePresent(store, MAX_ATTEMPTS, view -> {
             Txn txn = transaction(view, caller, editor.apply(view));
             return Optional.of(Outcome.await(store.commit(txn))).filter(TxnResult::succeeded);
-        }).orElseThrow(() -> new ItemContendedException(editor.apply(store.view()).item));
+        }).orElseThrow(() -> ConfigException.contended(editor.apply(store.view()).item));
     }
 
     private Txn transaction(ReadView view, Caller caller, Edit edit) {

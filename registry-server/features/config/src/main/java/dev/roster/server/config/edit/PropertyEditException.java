@@ -1,9 +1,13 @@
 package dev.roster.server.config.edit;
 
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ReportedException;
 import java.util.List;
+import java.util.Locale;
 
 /** A property cannot be edited on its own. The message names properties and never contains a value. */
-public final class PropertyEditException extends RuntimeException {
+public final class PropertyEditException extends ReportedException {
     private static final long serialVersionUID = 1L;
 
     private static final int MAX_OTHERS = 5;
@@ -40,30 +44,32 @@ public final class PropertyEditException extends RuntimeException {
             this.fix = fix;
         }
 
-        /** Returns what the caller can do instead. */
-        public String fix() {
-            return fix;
-        }
     }
 
     private final Reason reason;
     private final String property;
-    private final String[] others;
 
     PropertyEditException(Reason reason, String property) {
         this(reason, property, List.of());
     }
 
     PropertyEditException(Reason reason, String property, List<String> others) {
-        super("Cannot edit " + (property.isEmpty() ? "properties" : property) + ": " + reason.problem
-                + (others.isEmpty() ? "" : " (" + String.join(", ", first(others)) + ")") + "; " + reason.fix);
+        super(report(reason, property, others.stream().limit(MAX_OTHERS).toList()));
         this.reason = reason;
         this.property = property;
-        this.others = first(others);
     }
 
-    private static String[] first(List<String> names) {
-        return names.stream().limit(MAX_OTHERS).toArray(String[]::new);
+    /** The violations have the reason, and the other properties that are in the way. */
+    private static ProblemReport report(Reason reason, String property, List<String> others) {
+        ProblemReport report = ProblemReport
+                .of(ProblemKind.PROPERTY_NOT_EDITABLE,
+                        "Cannot edit " + (property.isEmpty() ? "properties" : property) + ": " + reason.problem
+                                + (others.isEmpty() ? "" : " (" + String.join(", ", others) + ")") + "; " + reason.fix)
+                .withViolation("reason", reason.name().toLowerCase(Locale.ROOT), reason.fix);
+        for (String other : others) {
+            report = report.withViolation("property", other, reason.fix);
+        }
+        return report;
     }
 
     public Reason reason() {
@@ -75,8 +81,4 @@ public final class PropertyEditException extends RuntimeException {
         return property;
     }
 
-    /** Returns the first few other properties that are in the way. */
-    public List<String> others() {
-        return List.of(others);
-    }
 }

@@ -8,9 +8,8 @@ import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreFailure;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.SecretStoreException;
-import dev.roster.server.config.ConfigException.SecretStoreMismatchException;
-import dev.roster.server.config.ConfigException.SecretStoreNotFoundException;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.secret.ReferenceReader;
@@ -114,7 +113,7 @@ public final class SecretStores {
             StoreBinding next = update.next;
             long number = view.find(next.key()).map(stored -> StoreBinding.read(stored).number()).orElse(0L);
             if (number != expectedNumber) {
-                throw new SecretStoreMismatchException(name, number);
+                throw new ConfigException.RulesMismatchException("the secret store " + name, number);
             }
             List<Compare> compares = new ArrayList<>(List.of(Compare.unchanged(view, next.key())));
             if (update.credential != null) {
@@ -263,7 +262,7 @@ public final class SecretStores {
 
     private static StoreBinding get(ReadView view, NamespaceName namespace, String name) {
         return StoreBinding.find(view, namespace, StoreSettings.name(name))
-                .orElseThrow(() -> new SecretStoreNotFoundException(namespace, name));
+                .orElseThrow(() -> ConfigException.noSecretStore(namespace, name));
     }
 
     private void change(Function<ReadView, Txn> decision) {

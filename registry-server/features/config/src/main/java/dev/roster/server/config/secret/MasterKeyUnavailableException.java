@@ -1,5 +1,6 @@
 package dev.roster.server.config.secret;
 
+import dev.roster.server.problem.ProblemKind;
 import org.jspecify.annotations.Nullable;
 
 /** This member has no master key, lacks the required one, or cannot reach the key provider. */
@@ -13,7 +14,7 @@ public final class MasterKeyUnavailableException extends SecretException {
      * @param cause null if there is none
      */
     public MasterKeyUnavailableException(String message, @Nullable Throwable cause) {
-        super(message);
+        super(ProblemKind.SECRETS_UNAVAILABLE, message);
         if (cause != null) {
             initCause(cause);
         }

@@ -1,60 +1,52 @@
 package dev.roster.server.config.secret;
 
+import dev.roster.api.Problem.Violation;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ReportedException;
 
 /** An operation on secrets failed. Nothing was changed, and no message contains any part of a secret. */
-public abstract sealed class SecretException extends RuntimeException
+@SuppressWarnings("serial")
+public abstract sealed class SecretException extends ReportedException
         permits SecretException.DataKeyConflictException, SecretException.MisplacedSecretException,
         SecretException.SecretUnreadableException, MasterKeyUnavailableException {
-    private static final long serialVersionUID = 1L;
+    SecretException(ProblemKind kind, String detail) {
+        super(ProblemReport.of(kind, detail));
+    }
 
-    SecretException(String message) {
-        super(message);
+    SecretException(ProblemReport report) {
+        super(report);
     }
 
     /** A namespace's data keys are being changed concurrently, or their state does not allow the operation. */
     public static final class DataKeyConflictException extends SecretException {
-        private static final long serialVersionUID = 1L;
-
-        private final transient NamespaceName namespace;
-
         DataKeyConflictException(NamespaceName namespace, String why) {
-            super("the data keys of namespace " + namespace + " " + why);
-            this.namespace = namespace;
-        }
-
-        public NamespaceName namespace() {
-            return namespace;
+            super(ProblemKind.CONFLICT, "the data keys of namespace " + namespace + " " + why);
         }
     }
 
     /** A document has a secret in a form or at a place that is not allowed, or a reference without a value. */
     public static final class MisplacedSecretException extends SecretException {
-        private static final long serialVersionUID = 1L;
-
-        private final transient SecretPlace place;
         private final transient DocumentError flaw;
-        private final boolean temporary;
 
         MisplacedSecretException(SecretPlace place, DocumentError flaw) {
             this(place, flaw, false);
         }
 
         MisplacedSecretException(SecretPlace place, DocumentError flaw, boolean temporary) {
-            super("item " + place + ", line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem());
-            this.place = place;
+            super(ProblemReport
+                    .of(temporary ? ProblemKind.SECRETS_UNAVAILABLE : ProblemKind.INVALID_DOCUMENT,
+                            "Item " + place + ", line " + flaw.line() + ", column " + flaw.column() + ": "
+                                    + flaw.problem())
+                    .withViolation(new Violation("content", null, flaw.expected(), flaw.line(), flaw.column())));
             this.flaw = flaw;
-            this.temporary = temporary;
         }
 
         /** Returns whether the document may be right, and a secret store is unavailable. */
         public boolean isTemporary() {
-            return temporary;
-        }
-
-        public SecretPlace place() {
-            return place;
+            return report().kind() == ProblemKind.SECRETS_UNAVAILABLE;
         }
 
         /** Returns what is wrong; it has no part of a secret. */
@@ -65,24 +57,9 @@ public abstract sealed class SecretException extends RuntimeException
 
     /** A stored secret does not decrypt: it was damaged, or moved there by something other than this server. */
     public static final class SecretUnreadableException extends SecretException {
-        private static final long serialVersionUID = 1L;
-
-        private final transient SecretPlace place;
-        private final String path;
-
         SecretUnreadableException(SecretPlace place, String path, String why) {
-            super("the secret " + path + " of item " + place + " does not decrypt: " + why);
-            this.place = place;
-            this.path = path;
-        }
-
-        public SecretPlace place() {
-            return place;
-        }
-
-        /** Returns the path of the property, empty in formats without paths. */
-        public String path() {
-            return path;
+            super(ProblemKind.SECRETS_UNAVAILABLE,
+                    "the secret " + path + " of item " + place + " does not decrypt: " + why);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.roster.server.config.specific;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.config.ConfigException.ItemContendedException;
+import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.spring.SpringName;
@@ -75,7 +75,7 @@ public final class SpecificProperties {
             audit(item, before, after);
             Txn txn = Txn.when(List.of(unchanged(view, item)), new PutKey(key(item), write(after)));
             return Outcome.await(store.commit(txn)).succeeded() ? Optional.of(after) : Optional.<List<String>>empty();
-        }).orElseThrow(() -> new ItemContendedException(item));
+        }).orElseThrow(() -> ConfigException.contended(item));
     }
 
     /** Returns an item's marked names at a revision, sorted. Checks no access. */

@@ -1,8 +1,8 @@
 package dev.roster.server.config.undo;
 
+import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
-import dev.roster.server.config.ConfigException.UndoConflictException;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
@@ -105,7 +105,7 @@ final class UndoPlan {
         caller.require(Role.READER, item.place());
         Long seen = options.revision();
         items.findLast(item).filter(last -> seen != null && last.revision() > seen).ifPresent(last -> {
-            throw new UndoConflictException("Item " + item + " was changed by " + last.publishedBy()
+            throw ConfigException.undoConflict("Item " + item + " was changed by " + last.publishedBy()
                     + " after the preview. Nothing was undone: preview again");
         });
         return new ItemUndo(item, items.findRelease(item).orElse(null), options.forItems(),

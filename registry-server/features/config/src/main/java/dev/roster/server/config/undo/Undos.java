@@ -3,7 +3,7 @@ package dev.roster.server.config.undo;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
-import dev.roster.server.config.ConfigException.UndoConflictException;
+import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergency;
@@ -110,7 +110,7 @@ public final class Undos {
      *
      * @param revision at which all of them were published
      * @return the secrets, logins and disabled flags that it has kept
-     * @throws UndoConflictException if one has changed since, or anything else would have to stay
+     * @throws ConfigException if one has changed since, or anything else would have to stay
      */
     public List<String> revertAutomatically(Caller server, List<ItemKey> items, long revision, String reason) {
         ReadView view = Outcome.await(store.linearizableView());
@@ -121,14 +121,14 @@ public final class Undos {
         List<ItemUndo.Note> blocking = plan.conflicts.stream()
                 .filter(one -> one.reason() != ItemUndo.Reason.SECRET || one.name() == null).toList();
         if (!blocking.isEmpty()) {
-            throw new UndoConflictException("A user has to decide about " + named(blocking));
+            throw ConfigException.undoConflict("A user has to decide about " + named(blocking));
         }
         if (plan.changes.isEmpty()) {
-            throw new UndoConflictException(
+            throw ConfigException.undoConflict(
                     "It changed only secrets, their logins or disabled flags, which an undo keeps");
         }
         if (plan.changes.stream().anyMatch(ItemChange.Delete.class::isInstance)) {
-            throw new UndoConflictException("It created an item, which an undo would delete");
+            throw ConfigException.undoConflict("It created an item, which an undo would delete");
         }
         ChangePlan changes = new ChangePlan(server, plan.changes, List.of(), _ -> List.of(),
                 ChangePlan.Size.PARTS)
@@ -237,8 +237,8 @@ public final class Undos {
                 + (conflicts.size() > MAX_NAMED ? " and " + (conflicts.size() - MAX_NAMED) + " more" : "");
     }
 
-    private static UndoConflictException conflicting(List<ItemUndo.Note> conflicts) {
-        return new UndoConflictException("Nothing was undone, because of conflicts: " + named(conflicts)
+    private static ConfigException conflicting(List<ItemUndo.Note> conflicts) {
+        return ConfigException.undoConflict("Nothing was undone, because of conflicts: " + named(conflicts)
                 + ". A preview lists them. "
                 + (conflicts.stream().anyMatch(one -> one.reason() == ItemUndo.Reason.GRAY_RELEASE)
                         ? "Abort the gray release, or set conflicts to keep"

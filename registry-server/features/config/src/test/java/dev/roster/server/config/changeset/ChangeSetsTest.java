@@ -12,7 +12,6 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.changeset.ChangeSet.About;
-import dev.roster.server.config.changeset.ChangeSet.Status;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetMismatchException;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetNotFoundException;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetStateException;
@@ -89,7 +88,7 @@ class ChangeSetsTest extends ChangeSetFixture {
                     () -> publisher.publish(ANN, set.key(), done.number(), Set.of()),
                     () -> publisher.schedule(ANN, set.key(), done.number(), later(60)))) {
                 assertThatThrownBy(step).isInstanceOfSatisfying(ChangeSetStateException.class,
-                        e -> assertThat(e.status()).isEqualTo(Status.ABANDONED));
+                        e -> assertThat(e).hasMessageContaining("is abandoned"));
             }
         });
     }
@@ -193,7 +192,7 @@ class ChangeSetsTest extends ChangeSetFixture {
         assertThatThrownBy(() -> sets.saveDraft(ANN, set.key(), set.number(), yaml(item, content)))
                 .isInstanceOfSatisfying(InvalidDocumentException.class, e -> {
                     assertThat(e.flaw().line()).isEqualTo(line);
-                    assertThat(e.line()).doesNotContain("{secret}");
+                    assertThat(e.report().toString()).doesNotContain("{secret}");
                 });
     }
 
@@ -204,6 +203,6 @@ class ChangeSetsTest extends ChangeSetFixture {
 
     private void assertMismatch(ThrowingCallable step) {
         assertThatThrownBy(step).isInstanceOfSatisfying(ChangeSetMismatchException.class,
-                e -> assertThat(e.currentNumber()).isEqualTo(2));
+                e -> assertThat(e.report().currentVersion()).isEqualTo(2));
     }
 }

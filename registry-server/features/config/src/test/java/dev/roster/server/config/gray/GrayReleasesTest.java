@@ -281,7 +281,7 @@ class GrayReleasesTest {
                 .isInstanceOf(ForbiddenException.class);
         start(0);
         assertThatThrownBy(() -> grays.pause(EDITOR, ORDERS, 2, 7, null)).isInstanceOfSatisfying(
-                GrayReleaseMismatchException.class, e -> assertThat(e.currentNumber()).isEqualTo(1));
+                GrayReleaseMismatchException.class, e -> assertThat(e.report().currentVersion()).isEqualTo(1));
         assertThatThrownBy(() -> grays.promote(EDITOR, ORDERS, 2, 7, null))
                 .isInstanceOf(GrayReleaseMismatchException.class);
         assertThatThrownBy(() -> grays.abort(EDITOR, ORDERS, 9, 1, null))

@@ -105,7 +105,7 @@ public final class EffectiveConfigs {
     /**
      * Returns the configuration that all instances of an application had at a time, without gray releases.
      *
-     * @throws dev.roster.server.config.ConfigException.HistoryPrunedException if that is no longer known for an item
+     * @throws dev.roster.server.config.ConfigException if that is no longer known for an item
      */
     public EffectiveConfig get(Caller caller, Target target, String prefix, @Nullable SecretForm wanted, Instant at) {
         requireAll(caller, target);

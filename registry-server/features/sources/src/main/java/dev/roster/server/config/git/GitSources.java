@@ -2,7 +2,7 @@ package dev.roster.server.config.git;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.ConfigException.GitMismatchException;
+import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigException.NotFollowingException;
 import dev.roster.server.config.FlagStops;
@@ -138,7 +138,7 @@ public final class GitSources {
      * Sets a namespace's Git source and requests a fetch. Requires a cluster admin, since members connect to the URL.
      *
      * @param expectedNumber number of the source that the caller has seen, 0 for none
-     * @throws GitMismatchException if it has another
+     * @throws ConfigException.RulesMismatchException if it has another
      */
     public void set(Caller caller, NamespaceName namespace, long expectedNumber, Settings settings,
             GitCredentials.Update secrets) {
@@ -148,7 +148,7 @@ public final class GitSources {
             GitSource before = GitSource.find(view, namespace).orElse(null);
             long number = before == null ? 0 : before.number();
             if (number != expectedNumber) {
-                throw new GitMismatchException(namespace, number);
+                throw new ConfigException.RulesMismatchException("Git in namespace " + namespace, number);
             }
             List<Compare> compares = new ArrayList<>(before == null ? requireFree(view, namespace) : List.of());
             GitCredentials credentials = fitted(secrets.applyTo(kept(namespace, before, settings)),

@@ -1,6 +1,5 @@
 package dev.roster.server.config.transfer;
 
-import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -10,18 +9,6 @@ public final class ArchivePath {
     private static final int DELETE = 0x7F;
 
     private ArchivePath() {}
-
-    /**
-     * Checks the path of a file or, with a slash at its end, of a folder.
-     *
-     * @throws UnusableArchiveException if it is absolute, leads out of the archive, or could be read in two ways
-     */
-    public static void check(String path) {
-        ImportError flaw = flaw(path);
-        if (flaw != null) {
-            throw new UnusableArchiveException(shown(path), flaw.problem(), flaw.expected());
-        }
-    }
 
     /** Returns a path in a printable, truncated form. */
     static String shown(String path) {

@@ -3,7 +3,7 @@ package dev.roster.server.config.transfer;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
-import dev.roster.server.config.ConfigException.ItemContendedException;
+import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigReleases.Published;
 import dev.roster.server.config.ConfigView;
@@ -170,8 +170,7 @@ public final class ConfigImports {
                     seen.documents(new ConfigView(view), options.documentsOf(), preview(caller, view, seen.changes())));
         }
         if (findings.malformed() > 0 && !options.skipMalformed()) {
-            throw new MalformedImportException(reports.of(seen, List.of(), view.revision().value()),
-                    findings.malformed());
+            throw new MalformedImportException(reports.of(seen, List.of(), view.revision().value()));
         }
         About about = options.changeSet();
         return about == null
@@ -202,9 +201,8 @@ public final class ConfigImports {
     }
 
     private static void requireNoConflict(ImportPlan plan, Reports reports, long revision) {
-        long conflicts = plan.count(ImportedItem.Outcome.CONFLICT);
-        if (conflicts > 0) {
-            throw new ImportConflictException(reports.of(plan, List.of(), revision), conflicts);
+        if (plan.count(ImportedItem.Outcome.CONFLICT) > 0) {
+            throw new ImportConflictException(reports.of(plan, List.of(), revision));
         }
     }
 
@@ -252,7 +250,7 @@ public final class ConfigImports {
                         ImportChecks.schemas(view, to, findings).stream()).toList(),
                 (_, _) -> {});
         if (!result.succeeded()) {
-            throw new ItemContendedException(unlabeled.iterator().next());
+            throw ConfigException.contended(unlabeled.iterator().next());
         }
         return result.revision().value();
     }

@@ -1,107 +1,73 @@
 package dev.roster.server.config.transfer;
 
-/** An import failed. Nothing was changed. */
-public abstract sealed class ImportException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
+import dev.roster.api.Problem.Violation;
+import dev.roster.server.config.transfer.ImportReport.ImportedItem;
+import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.problem.ReportedException;
+import java.util.Objects;
+import java.util.function.Function;
 
-    ImportException(String message) {
-        super(message);
+/** An import failed. Nothing was changed. */
+@SuppressWarnings("serial")
+public sealed class ImportException extends ReportedException {
+    ImportException(ProblemKind kind, String detail) {
+        super(ProblemReport.of(kind, detail));
+    }
+
+    ImportException(ProblemReport report) {
+        super(report);
     }
 
     /** Another import is running on this member. */
-    public static final class ImportBusyException extends ImportException {
-        private static final long serialVersionUID = 1L;
+    static ImportException busy() {
+        return new ImportException(ProblemKind.CONFLICT, "Another import is in progress on this member");
+    }
 
-        ImportBusyException() {
-            super("another import is in progress on this member");
+    /** There is no import of that name, or not any more. */
+    static ImportException notFound(String name) {
+        return new ImportException(ProblemKind.NOT_FOUND,
+                "This member knows no import " + name + "; ask the member that runs it");
+    }
+
+    /** Adds the first 20 entries with an outcome to a problem; a preview lists all. */
+    private static ProblemReport listing(ProblemKind kind, ImportReport report, Outcome outcome, String detail,
+            Function<ImportedItem, Violation> violation) {
+        ProblemReport problem = ProblemReport.of(kind, report.count(outcome) + detail);
+        for (ImportedItem item : report.items().stream().filter(one -> one.outcome() == outcome).limit(20).toList()) {
+            problem = problem.withViolation(violation.apply(item));
         }
+        return problem;
     }
 
     /** Items exist with different content, and the caller chose no conflict resolution. */
     public static final class ImportConflictException extends ImportException {
-        private static final long serialVersionUID = 1L;
-
-        private final transient ImportReport report;
-
-        ImportConflictException(ImportReport report, long count) {
-            super(count + " items already exist with different content");
-            this.report = report;
-        }
-
-        /** Returns the outcome that each entry would have had. */
-        public ImportReport report() {
-            return report;
-        }
-    }
-
-    /** There is no import of that name, or not any more. */
-    public static final class ImportNotFoundException extends ImportException {
-        private static final long serialVersionUID = 1L;
-
-        private final String name;
-
-        ImportNotFoundException(String name) {
-            super("no import " + name);
-            this.name = name;
-        }
-
-        public String name() {
-            return name;
+        ImportConflictException(ImportReport entries) {
+            super(listing(ProblemKind.CONFLICT, entries, Outcome.CONFLICT,
+                    " items already exist with different content; nothing was imported. Set conflict to choose how to handle them",
+                    item -> new Violation(item.entry(), item.name() == null ? null : ProblemReport.cut(item.name()),
+                            "no item of this name, or the same content", null, null)));
         }
     }
 
     /** Some of what is to be imported is malformed. */
     public static final class MalformedImportException extends ImportException {
-        private static final long serialVersionUID = 1L;
-
-        private final transient ImportReport report;
-
-        MalformedImportException(ImportReport report, long count) {
-            super(count + " entries of the archive cannot be imported");
-            this.report = report;
-        }
-
-        /** Returns the outcome that each entry would have had. */
-        public ImportReport report() {
-            return report;
+        MalformedImportException(ImportReport entries) {
+            super(listing(ProblemKind.INVALID_DOCUMENT, entries, Outcome.MALFORMED,
+                    " entries cannot be imported; nothing was imported", item -> {
+                        ImportError flaw = Objects.requireNonNull(item.flaw());
+                        return new Violation(item.entry(), flaw.problem(), flaw.expected(), flaw.line(), flaw.column());
+                    }));
         }
     }
 
-    /** The archive is rejected as a whole: damaged, too large or malicious. */
+    /** The archive is damaged, too large or malicious. The entry is empty if the archive as a whole is meant. */
     public static final class UnusableArchiveException extends ImportException {
-        private static final long serialVersionUID = 1L;
-
-        private final String entry;
-        private final String problem;
-        private final String expected;
-
-        /**
-         * Creates the exception.
-         *
-         * @param entry which entry, empty if it is the archive as a whole
-         * @param problem what is wrong
-         * @param expected what would be accepted
-         */
         UnusableArchiveException(String entry, String problem, String expected) {
-            super((entry.isEmpty() ? "the archive" : entry) + " " + problem + ", expected " + expected);
-            this.entry = entry;
-            this.problem = problem;
-            this.expected = expected;
-        }
-
-        /** Returns which entry, empty if it is the archive as a whole. */
-        public String entry() {
-            return entry;
-        }
-
-        /** Returns what is wrong. */
-        public String problem() {
-            return problem;
-        }
-
-        /** Returns what would be accepted. */
-        public String expected() {
-            return expected;
+            super(ProblemReport
+                    .of(ProblemKind.INVALID_DOCUMENT, (entry.isEmpty() ? "The archive " : entry + " ") + problem)
+                    .withViolation(entry.isEmpty() ? "archive" : entry, null, expected));
         }
     }
 }

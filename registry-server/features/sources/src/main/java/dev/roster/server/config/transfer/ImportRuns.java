@@ -1,8 +1,6 @@
 package dev.roster.server.config.transfer;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.config.transfer.ImportException.ImportBusyException;
-import dev.roster.server.config.transfer.ImportException.ImportNotFoundException;
 import dev.roster.server.config.transfer.ImportRuns.ImportRun.Phase;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
@@ -44,7 +42,7 @@ public final class ImportRuns {
      *
      * @param name the name under which to track progress, null for none
      * @param work performs the import
-     * @throws ImportBusyException if one is under way
+     * @throws ImportException if one is under way
      */
     public ImportReport run(Caller caller, @Nullable String name, Function<Progress, ImportReport> work) {
         if (name != null && !NAME.matcher(name).matches()) {
@@ -52,7 +50,7 @@ public final class ImportRuns {
                     "1 to 64 letters, digits, dots, hyphens and underscores, beginning with a letter or a digit");
         }
         if (!turn.tryAcquire()) {
-            throw new ImportBusyException();
+            throw ImportException.busy();
         }
         Progress progress = (phase, done, total) -> note(caller, name, phase, done, total, null);
         try {
@@ -72,13 +70,13 @@ public final class ImportRuns {
     /**
      * Returns the progress of an import.
      *
-     * @throws ImportNotFoundException if this member knows none of that name
+     * @throws ImportException if this member knows none of that name
      */
     public ImportRun get(Caller caller, String name) {
         synchronized (runs) {
             ImportRun run = runs.get(name);
             if (run == null || !(run.by().equals(caller.name()) || caller.may(Role.READER, AccessScope.EVERYWHERE))) {
-                throw new ImportNotFoundException(name);
+                throw ImportException.notFound(name);
             }
             return run;
         }

@@ -3,6 +3,7 @@ package dev.roster.server.config.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.api.Problem.Violation;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.ReviewRequiredException;
@@ -66,8 +67,8 @@ class ConfigImportsTest extends ImportFixture {
         byte[] archive = Zips.of(files("same.yml", "a: 1\n", "other.yml", "a: 2\n", "new.json", "{}"));
 
         assertThatThrownBy(() -> bring(archive, ImportOptions.DEFAULT)).isInstanceOf(ImportConflictException.class)
-                .satisfies(e -> assertThat(outcomes(((ImportConflictException) e).report()))
-                        .containsExactly("new.json CREATED", "other.yml CONFLICT", "same.yml UNCHANGED"));
+                .satisfies(e -> assertThat(((ImportConflictException) e).report().violations())
+                        .extracting(Violation::field).containsExactly("other.yml"));
         assertThat(state(SHOP)).containsOnlyKeys("same", "other");
 
         ImportReport skipped = bring(archive, ImportOptions.DEFAULT.with(ConflictChoice.SKIP));
@@ -130,8 +131,7 @@ class ConfigImportsTest extends ImportFixture {
         byte[] archive = Zips.of(files("a.yml", "a: 1\n", "b.json", "{\n\"a\": }", "bad name.yml", "a: 1\n"));
 
         assertThatThrownBy(() -> bring(archive, ImportOptions.DEFAULT)).isInstanceOf(MalformedImportException.class)
-                .satisfies(e -> assertThat(((MalformedImportException) e).report().count(Outcome.MALFORMED))
-                        .isEqualTo(2));
+                .satisfies(e -> assertThat(((MalformedImportException) e).report().violations()).hasSize(2));
         assertThat(state(SHOP)).isEmpty();
 
         bring(archive, ImportOptions.DEFAULT.skippingMalformed());
@@ -268,8 +268,8 @@ class ConfigImportsTest extends ImportFixture {
                 .hasMessageContaining("33554432");
         assertThatThrownBy(() -> bring(files("f.txt", "x".repeat(1024 * 1024 + 1))))
                 .isInstanceOfSatisfying(MalformedImportException.class,
-                        e -> assertThat(item(e.report(), "f.txt").flaw())
-                                .isEqualTo(ImportError.of("has 1048577 bytes", "at most 1048576")));
+                        e -> assertThat(e.report().violations()).containsExactly(
+                                new Violation("f.txt", "has 1048577 bytes", "at most 1048576", null, null)));
         assertThat(state(SHOP)).isEmpty();
     }
 

@@ -169,7 +169,7 @@ class ZipArchiveTest {
             try {
                 read(damaged);
             } catch (UnusableArchiveException expected) {
-                assertThat(expected.problem()).isNotEmpty();
+                assertThat(expected.report().violations()).isNotEmpty();
             } catch (MalformedEntryException expected) {
                 assertThat(expected.flaw().problem()).isNotEmpty();
             }

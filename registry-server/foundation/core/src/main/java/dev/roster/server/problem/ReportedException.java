@@ -1,0 +1,21 @@
+package dev.roster.server.problem;
+
+/** A failure that carries what its caller is told, on every edge. */
+public abstract class ReportedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient ProblemReport report;
+
+    protected ReportedException(ProblemReport report) {
+        this(report.detail(), report);
+    }
+
+    ReportedException(String message, ProblemReport report) {
+        super(message);
+        this.report = report;
+    }
+
+    public final ProblemReport report() {
+        return report;
+    }
+}
