@@ -206,9 +206,8 @@ class NoStickySessionsIT {
         page.locator("#file").setInputFiles(backup);
         page.locator("#confirm").fill("replace-everything");
         console.screenshot("restore-through-nginx");
-        console.press("Replace everything");
-        assertThat(console.main()).containsText("The backup was restored, which ended all sessions.");
-        console.signInHere("admin", cluster.adminPassword());
+        console.press("Restore");
+        assertThat(page.locator("body")).containsText("The state before it is saved as");
         assertThat(page).hasURL("/console/audit?what=cluster");
     }
 

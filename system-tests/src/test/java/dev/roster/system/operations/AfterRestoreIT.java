@@ -87,7 +87,7 @@ class AfterRestoreIT {
 
         restore(backup);
 
-        assertThat(call("GET", set, "").get("status").asString()).isEqualTo("open");
+        assertThat(call("GET", set, "").get("status").asString()).isEqualTo("abandoned");
         assertThat(call("GET", gray, "").get("status").asString()).isEqualTo("aborted");
     }
 
