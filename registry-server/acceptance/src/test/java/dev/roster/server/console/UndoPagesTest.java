@@ -27,6 +27,17 @@ class UndoPagesTest extends EditingTest {
     }
 
     @Test
+    void showsNoChangeOfASecretThatARollbackKeeps() {
+        preview("rollback");
+        publishMeanwhile("a: 3\npassword: '{secret}hunter22'\n");
+
+        open("/configs/orders/rollback?to=1");
+
+        assertThat(browser.page().text()).contains("stay as they are: password").doesNotContain("hunter22");
+        assertThat(text("del, ins")).doesNotContain("password");
+    }
+
+    @Test
     void deletesAndBringsBack() {
         preview("delete");
         assertThat(text(".verdict")).contains("will no longer receive this item");

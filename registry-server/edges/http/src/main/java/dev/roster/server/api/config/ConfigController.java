@@ -125,7 +125,11 @@ final class ConfigController {
 
     private ResponseEntity<PublishedConfig> answer(HttpStatus status, Caller caller, Published published,
             List<ConfigHint> hints) {
-        ResponseEntity<ConfigItem> answer = answer(status, caller, published.release());
+        return answer(answer(status, caller, published.release()), published, hints);
+    }
+
+    private static ResponseEntity<PublishedConfig> answer(ResponseEntity<ConfigItem> answer, Published published,
+            List<ConfigHint> hints) {
         PublishedConfig body = PublishedConfig.of(Objects.requireNonNull(answer.getBody()), hints,
                 UndoController.notes(published.kept()));
         return ResponseEntity.status(answer.getStatusCode()).headers(answer.getHeaders())
@@ -167,8 +171,11 @@ final class ConfigController {
                         Boolean.TRUE.equals(request.enableFlags()), false));
         if (Boolean.TRUE.equals(request.preview())) {
             AuditContext.rename("config.preview-undo");
-            return answer(HttpStatus.OK, caller, VersionTag.change(ifMatch, current(caller, key),
-                    seen -> releases.previewApproved(caller, change.apply(seen))), List.of());
+            // A preview is shown to people, so it has no secret in plain text.
+            Published next = VersionTag.change(ifMatch, current(caller, key),
+                    seen -> releases.previewApproved(caller, change.apply(seen)));
+            return answer(shown.answer(HttpStatus.OK, next.release().entry().revision(), caller, next.release(),
+                    SecretForm.CIPHER), next, List.of());
         }
         Emergency emergency = Emergency.toUndo(caller, key.namespace(), List.of(key.place()), request.emergency());
         return answer(HttpStatus.OK, caller, VersionTag.change(ifMatch, current(caller, key),
