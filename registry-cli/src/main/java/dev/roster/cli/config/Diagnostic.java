@@ -104,7 +104,7 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
             if (one.to() == null) {
                 removed.add(one.name());
             } else if (flag.matches() && one.from() != null && one.from().value().equals("DISABLED")) {
-                all.add(of(file, Severity.NOTE, "This enables the disabled flag " + flag.group(1) + "."));
+                all.add(of(file, Severity.NOTE, "The file enables the disabled flag " + flag.group(1) + "."));
             }
         });
         if (!removed.isEmpty()) {

@@ -226,7 +226,8 @@ final class FileCommands {
             check.requireNoError(api, changed);
             Published made = changed.isEmpty()
                     ? new Published(List.of(), null)
-                    : publishing.publish(api, changes(publishing, changed), base.isForced());
+                    : publishing.publish(api, changes(publishing, changed),
+                            base.isForced() || changed.stream().allMatch(one -> one.current() == null));
             versions.addAll(made.versions());
             Published published = new Published(versions, made.changeSet());
             all.forEach(one -> one.remember(api, published));

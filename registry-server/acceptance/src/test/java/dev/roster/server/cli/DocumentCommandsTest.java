@@ -258,7 +258,7 @@ class DocumentCommandsTest extends CommandTest {
         roster(0, "config publish ./roster.flags.db.yaml");
         roster(0, "flag disable db fast");
         assertThat(roster(0, "config publish ./roster.flags.db.yaml --force"))
-                .contains("This enables the disabled flag fast.");
+                .contains("The file enables the disabled flag fast.");
     }
 
     @Test

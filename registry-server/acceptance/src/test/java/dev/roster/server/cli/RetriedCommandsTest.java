@@ -43,7 +43,9 @@ class RetriedCommandsTest extends CommandTest {
                 .doesNotContain("Flag b");
         assertThat(roster(0, "config rollback roster.flags.orders --to=1 --force")).contains("Flag a stays disabled");
         assertThat(evaluated("a")).isEqualTo("DISABLED");
-        roster(0, "config rollback roster.flags.orders --to=1 --enable-flags");
+        admin().ok("DELETE", "/configs/roster.flags.orders", "");
+        assertThat(roster(0, "config publish --force --no-check " + file)).contains("Flag a stays disabled");
+        roster(0, "config rollback roster.flags.orders --to=1 --enable-flags --force");
         assertThat(evaluated("a")).isEqualTo("STATIC");
     }
 

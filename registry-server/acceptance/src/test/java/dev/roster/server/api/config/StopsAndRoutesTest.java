@@ -155,12 +155,14 @@ class StopsAndRoutesTest extends NamespaceTest {
         }
     }
 
-    /** Connects a repository with the old files, and then commits an edit that says nothing about the stopped flag. */
+    /** Connects a repository with the old files, drops the flags, and brings them back with an edit that says nothing about the stopped one. */
     private void fetch(Runnable connect) {
         String commit = host.commit(ITEMS.stream()
                 .collect(Collectors.toMap(item -> item + (item.equals("orders") ? ".yml" : ".json"), OLD::get)));
         connect.run();
         admin().ok("POST", "/git/fetch?confirm=" + commit, "");
+        host.commit(Map.of(FLAGS + ".json", "{\"flags\": {}}"));
+        admin().ok("POST", "/git/fetch", "");
         host.commit(Map.of(FLAGS + ".json", OLD.get(FLAGS).replace("true", "false")));
         assertThat(admin().ok("POST", "/git/fetch", "").has("failure")).isFalse();
     }

@@ -142,11 +142,11 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
 
     private static Next publish(ReadView view, ItemState state, Publication publication, Expectation expected) {
         check(expected, state.item(), state.current());
-        if (!(expected instanceof Expectation.Unread)) {
+        if (expected instanceof Expectation.Version || expected instanceof Expectation.Absent) {
             return new Next(Action.PUBLISHED, publication.format(), publication.content(), null, publication.comment());
         }
         FlagStops stops = FlagStops.of(view, state.item());
-        List<String> killed = stops.enabledByFile(publication.content());
+        List<String> killed = stops.enabledByFile(publication.content(), state.current() == null);
         return new Next(Action.PUBLISHED, publication.format(), stops.keepDisabled(publication.content(), killed), null,
                 publication.comment(),
                 killed.stream().map(flag -> new Note(state.item().name(), flag, Reason.DISABLED_FLAG)).toList());
@@ -245,7 +245,8 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
                     throw new VersionMismatchException(item, current.version());
                 }
             }
-            case Expectation.Unread(long number) -> check(new Expectation.Version(number), item, current);
+            case Expectation.Unread(long number) ->
+                check(number == 0 ? new Expectation.Absent() : new Expectation.Version(number), item, current);
             case Expectation.Version(long number) -> {
                 if (current == null || current.version() != number) {
                     throw new VersionMismatchException(item, current == null ? null : current.version());

@@ -70,6 +70,13 @@ public final class FlagStops {
                 .distinct().toList();
     }
 
+    /** Returns the stops of the flags that the current version lacks. */
+    public Map<String, Stop> ofRemoved() {
+        Map<String, Stop> removed = since(0);
+        removed.keySet().removeAll(flags().states(text(item)).keySet());
+        return removed;
+    }
+
     /** Returns the stops of the flags that the current version has. */
     public Map<String, Stop> inEffect() {
         Map<String, Stop> current = since(0);
@@ -153,9 +160,15 @@ public final class FlagStops {
         return Stream.concat(off.stream().filter(flag -> then.getOrDefault(flag, false)), uncovered).sorted().toList();
     }
 
-    /** Returns those of {@link #enabledBy} that a publication without a base version must leave disabled. */
-    List<String> enabledByFile(String next) {
-        return enabledBy(next).stream().filter(flag -> !stops.containsKey(flag) || !stops.get(flag).byFile).toList();
+    /** Returns those of {@link #enabledBy} that a publication without a base version must leave disabled. A new set may differ from the shared one. */
+    List<String> enabledByFile(String next, boolean creates) {
+        Set<String> firm = Stream
+                .concat(Stream.of(this),
+                        flags().sharedItem().filter(_ -> !creates)
+                                .map(name -> of(view, new ItemKey(item.namespace(), new ItemName(name)))).stream())
+                .flatMap(set -> set.stops.entrySet().stream()).filter(stop -> !stop.getValue().byFile)
+                .map(Map.Entry::getKey).collect(Collectors.toSet());
+        return firm.isEmpty() ? List.of() : enabledBy(next).stream().filter(firm::contains).toList();
     }
 
     private static Set<String> disabled(Map<String, Boolean> states, Set<String> among) {
@@ -190,7 +203,10 @@ public final class FlagStops {
                 new Publication(then.or(() -> new ConfigView(view).findRelease(item)).orElseThrow().entry().format(),
                         keepDisabled(then.map(Release::content).orElse(""), enabled),
                         "Keep " + (enabled.size() == 1 ? "flag " + enabled.getFirst() : enabled.size() + " flags")
-                                + " disabled " + why),
+                                + " disabled " + why
+                                + (enabled.size() == 1 && stops.containsKey(enabled.getFirst())
+                                        ? "; " + stops.get(enabled.getFirst()).by + " had disabled it"
+                                        : "")),
                 then.<Expectation>map(one -> new Expectation.Version(one.entry().version()))
                         .orElseGet(Expectation.Absent::new));
         Proposal proposal = rules.decide(other,

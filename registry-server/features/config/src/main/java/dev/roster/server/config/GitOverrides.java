@@ -84,10 +84,19 @@ public record GitOverrides(NamespaceName namespace, List<Disabled> flags) {
      */
     public static GitOverrides ofStops(ReadView view, NamespaceName namespace,
             Function<ItemKey, Map<String, FlagStops.Stop>> wanted) {
-        return new GitOverrides(namespace, FlagStops.sets(view, namespace).stream().flatMap(set -> wanted.apply(set)
-                .entrySet().stream()
-                .map(stop -> new Disabled(set.name(), stop.getKey(), stop.getValue().by(), null, stop.getValue().at())))
-                .toList());
+        GitOverrides all = new GitOverrides(namespace, List.of());
+        for (ItemKey set : FlagStops.sets(view, namespace)) {
+            all = all.and(set.name(), wanted.apply(set));
+        }
+        return all;
+    }
+
+    /** Returns these overrides with further ones for some stops of a set. */
+    public GitOverrides and(ItemName set, Map<String, FlagStops.Stop> stops) {
+        return and(new GitOverrides(namespace,
+                stops.entrySet().stream()
+                        .map(stop -> new Disabled(set, stop.getKey(), stop.getValue().by(), null, stop.getValue().at()))
+                        .toList()));
     }
 
     /** Returns these overrides with those of others that are about further flags. */

@@ -107,7 +107,7 @@ public sealed interface ItemChange {
          */
         record Version(long number) implements Expectation {}
 
-        /** Like {@link Version}, for an author who has not read that version. So the change lifts no stop. */
+        /** Like {@link Version}, for an author who has not read that version, or 0 for {@link Absent}. So the change lifts no stop. */
         record Unread(long number) implements Expectation {}
     }
 }

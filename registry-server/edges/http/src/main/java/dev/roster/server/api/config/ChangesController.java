@@ -62,9 +62,13 @@ final class ChangesController {
     }
 
     private static ItemChange unread(ItemChange change) {
-        return change instanceof ItemChange.Publish(var item, var document, ItemChange.Expectation.Version(long number))
-                ? new ItemChange.Publish(item, document, new ItemChange.Expectation.Unread(number))
-                : change;
+        return switch (change) {
+            case ItemChange.Publish(var item, var document, ItemChange.Expectation.Version(long number)) ->
+                new ItemChange.Publish(item, document, new ItemChange.Expectation.Unread(number));
+            case ItemChange.Publish(var item, var document, ItemChange.Expectation.Absent()) ->
+                new ItemChange.Publish(item, document, new ItemChange.Expectation.Unread(0));
+            default -> change;
+        };
     }
 
     @PostMapping(path = "/api/v1/namespaces/{namespace}/config-changes/preview", consumes = MediaType.APPLICATION_JSON_VALUE)

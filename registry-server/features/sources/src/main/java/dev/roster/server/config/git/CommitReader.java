@@ -399,8 +399,9 @@ final class CommitReader {
         }
     }
 
-    /** Keeps overridden flags disabled, and ends the overrides that the file agrees with. */
+    /** Keeps overridden flags disabled, also those that return after a commit has dropped them, and ends the overrides that the file agrees with. */
     private Publication withOverrides(ItemName item, Publication file) {
+        overrides = overrides.and(item, items.flagStops(new ItemKey(namespace, item)).ofRemoved());
         if (overrides.of(item).isEmpty()) {
             return file;
         }
