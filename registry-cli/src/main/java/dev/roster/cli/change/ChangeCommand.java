@@ -7,6 +7,7 @@ import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.ChangeSetVerdict;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.HistoryEntry;
 import dev.roster.api.config.PublishedDraft;
 import dev.roster.api.security.Identity;
 import dev.roster.cli.command.CommandGroup;
@@ -115,6 +116,9 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
             Optional.ofNullable(set.failure()).ifPresent(text -> head.add("Failure: " + text));
             set.verdicts().forEach(one -> head.add((one.approved() ? "Approved by " : "Rejected by ") + one.reviewer()
                     + held(one) + (one.comment() == null ? "" : ": " + one.comment())));
+            Objects.requireNonNullElse(set.history(), List.<HistoryEntry>of())
+                    .forEach(one -> head.add(Table.cell(one.at()) + " " + one.kind() + " by " + one.by()
+                            + (one.comment() == null ? "" : ": " + one.comment())));
             if (set.status() == ChangeSet.Status.IN_REVIEW) {
                 head.add("To approve exactly this: " + api.here("change approve " + id + " --number=" + set.number()));
             }
@@ -141,6 +145,9 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
 
         private static List<String> published(NamespaceApi api, PublishedDraft made) {
             String item = made.name();
+            if (before(api, item, made.version() + 1) != made.version() && text(api, item, made.version()) == null) {
+                return List.of(name(item, made.version()) + ": the history no longer has this version.");
+            }
             long base = before(api, item, made.version());
             return base == 0 && made.version() > 1
                     ? List.of(name(item, made.version()) + ": the history no longer has the version before it.")

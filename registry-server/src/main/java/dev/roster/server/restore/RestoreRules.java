@@ -13,6 +13,7 @@ import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.changeset.ReviewRequests;
 import dev.roster.server.config.git.GitSources;
+import dev.roster.server.config.gray.GrayChanges;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.reference.NewerValues;
 import dev.roster.server.config.secret.ReferenceValues;
@@ -53,6 +54,9 @@ public final class RestoreRules implements Restoration.Rules {
                 }, WHY, next.now()));
         if (next.isOwn()) {
             keepFlagsDisabled(next);
+            next.forEach(stops, GrayChanges.ended(), ended -> GrayReleases.copyStopped(stops, ended, next.view()));
+            next.forEach(stops, ReviewRequests.range(),
+                    set -> ChangeSetPublisher.noteVersions(stops, next.view(), set, WHY, next.now()));
         }
         next.forEach(backup, GitMark.all(), stored -> resumeGit(next, backup, GitMark.namespace(stored.key())));
         next.forEach(backup, ReviewRequests.range(),

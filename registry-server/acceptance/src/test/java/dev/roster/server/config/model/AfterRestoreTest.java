@@ -14,6 +14,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.format.DocumentFormat;
@@ -26,6 +27,8 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.undo.UndoOptions;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.fixture.Restores;
+import dev.roster.server.history.Decision;
+import dev.roster.server.history.DecisionHistory;
 import dev.roster.server.kv.Scans;
 import dev.roster.server.kv.consul.Entries;
 import dev.roster.server.restore.RestoreRules;
@@ -49,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,6 +187,51 @@ class AfterRestoreTest {
             assertThat(other.releases.publish(ADMIN, ORDERS, new Publication(DocumentFormat.YAML, "a: 3", null),
                     new Expectation.Version(lost - 1)).release().entry().version()).isGreaterThan(lost);
         }
+    }
+
+    @Test
+    void anotherClusterUsesNoVersionAgainThatLaterRestoresHaveLedTo(@TempDir Path directory) {
+        byte[] backup = center.backup();
+        IntStream.range(0, 3).forEach(_ -> center.restore(backup));
+        long lost = publish("a: 1");
+
+        try (ConfigCenter other = new ConfigCenter(directory, GitSource.Edits.REFUSE)) {
+            other.local.clock.advance(Duration.ofMinutes(1));
+            other.restore(backup);
+
+            assertThat(other.releases.publish(ADMIN, ORDERS, new Publication(DocumentFormat.YAML, "a: 2", null),
+                    new Expectation.Absent()).release().entry().version()).isGreaterThan(lost);
+        }
+    }
+
+    @Test
+    void aReleaseThatWasStoppedSinceKeepsItsText() {
+        long base = publish("a: 1");
+        byte[] backup = center.backup();
+        long version = startGrayRelease();
+        var _ = center.grays.abort(ADMIN, ORDERS, version, 1, null);
+
+        center.restore(backup);
+
+        assertThat(center.view().history(ORDERS, Long.MAX_VALUE, 9).versions()).extracting(ReleaseEntry::version)
+                .containsExactly(version, base);
+        assertThat(center.view().getRelease(ORDERS, version).content()).isEqualTo("a: 2");
+        assertThat(center.view().getRelease(ORDERS).entry().version()).isEqualTo(base);
+    }
+
+    @Test
+    void aChangeSetSaysThatItsVersionsWereTakenBack() {
+        byte[] before = center.backup();
+        ChangeSetKey key = schedule(ADMIN, ORDERS, Duration.ofMinutes(1));
+        pass(Duration.ofMinutes(2));
+        byte[] after = center.backup();
+
+        Stream.of(after, before, before, after).forEach(center::restore);
+
+        assertThat(new DecisionHistory(STAGE, DecisionHistory.Type.CHANGE_SET, Long.toString(key.id()))
+                .read(center.store.view())).filteredOn(one -> one.kind() == Decision.Kind.COMMENTED)
+                .satisfiesExactly(one -> assertThat(one.comment()).contains("taken back"),
+                        one -> assertThat(one.comment()).contains("again"));
     }
 
     @Test

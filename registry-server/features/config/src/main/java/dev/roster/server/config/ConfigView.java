@@ -13,6 +13,7 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Lineage;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.ReadView;
 import java.time.Instant;
@@ -225,6 +226,21 @@ public final class ConfigView {
         return new HistoryPage(revision(),
                 stored.reversed().stream().limit(limit).map(ReleaseRecord::readEntry).toList(),
                 more);
+    }
+
+    /** Returns the operations that add a staged version to another state, if that has the item without this version and without a gray release. */
+    public List<Operation> copyStaged(ItemKey item, long version, ReadView to) {
+        Key key = ConfigKeys.version(item, version);
+        KeyValue stored = view.find(key).orElse(null);
+        ItemState state = ItemState.read(to, item);
+        if (stored == null || to.find(key).isPresent() || state.current() == null || state.hasGrayRelease()) {
+            return List.of();
+        }
+        Operation copy = new Operation.PutKey(key, stored.value());
+        return version < state.lastVersion()
+                ? List.of(copy)
+                : List.of(copy, new Operation.PutKey(ConfigKeys.staged(item),
+                        ReleaseRecord.write(ReleaseRecord.readEntry(stored))));
     }
 
     /** Returns whether an item never had a version before this one. */

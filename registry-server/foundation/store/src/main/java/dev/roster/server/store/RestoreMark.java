@@ -42,7 +42,7 @@ public record RestoreMark(String backup, long revision, Instant at, long version
 
     /**
      * Returns the value for a restore that replaces this view. Each version took a revision here. What another cluster did
-     * after the backup is unknown, so the floor also grows by one per second.
+     * after the backup is unknown, so the floor also grows by one per millisecond, which soon outruns what its own restores have added.
      *
      * @param highest the highest item version in the backup, which earlier restores can have put ahead of the clock
      * @param taken the time of the backup
@@ -50,8 +50,8 @@ public record RestoreMark(String backup, long revision, Instant at, long version
     public static Value next(ReadView view, String backup, Instant now, long highest, Instant taken) {
         RestoreMark last = read(view);
         long here = last.versionFloor + view.revision().value() - last.revision;
-        long there = highest + Math.max(0, Duration.between(taken, now).toSeconds());
-        long floor = Math.max(Duration.between(ORIGIN, now).toSeconds(), Math.max(here, there) + MARGIN);
+        long there = highest + Math.max(0, Duration.between(taken, now).toMillis());
+        long floor = Math.max(Duration.between(ORIGIN, now).toMillis(), Math.max(here, there) + MARGIN);
         return Value.of(backup + " 2 " + now.toEpochMilli() + " " + floor);
     }
 

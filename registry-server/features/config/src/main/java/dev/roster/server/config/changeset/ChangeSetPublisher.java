@@ -5,8 +5,10 @@ import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergency;
 import dev.roster.server.config.ItemChange;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
@@ -23,6 +25,7 @@ import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundExcept
 import dev.roster.server.config.changeset.ChangeSetException.NotApprovedException;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.history.Decision;
+import dev.roster.server.history.DecisionHistory;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
@@ -47,6 +50,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -329,7 +333,22 @@ public final class ChangeSetPublisher {
         }
     }
 
-    private static ChangeSetUpdate held(ReadView view, ChangeSet set, String failure, Instant now) {
+    /** Returns the operations that note in a change set's history that its versions are gone from the next state, or are back. */
+public static List<Operation> noteVersions(ReadView present, ReadView next, KeyValue stored, String why, Instant now) {
+ChangeSet set = ChangeSetRecord.read(stored);
+Predicate<ReadView> hasVersions = view -> set.published().stream().anyMatch(one -> new ConfigView(view).history(new ItemKey(set.key().namespace(), one.item()), one.version() + 1, 1).versions().stream().anyMatch(entry -> entry.version() == one.version()));
+boolean has = hasVersions.test(next);
+if (has == hasVersions.test(present)) {
+return List.of();
+}
+DecisionHistory history = ChangeSetKeys.history(set.key());
+String gone = why + ", which has taken back what this change set had published.";
+return has && history.read(next).stream().noneMatch(one -> gone.equals(one.comment()))
+? List.of()
+: history.append(next, Decision.of(next, Decision.Kind.COMMENTED, Decision.AUTOMATIC, now, has ? why + ", which has these versions again." : gone));
+}
+
+private static ChangeSetUpdate held(ReadView view, ChangeSet set, String failure, Instant now) {
         boolean approved = Approvals.suffice(view, set, NamespaceRules.read(view, set.key().namespace()));
         Status status = set.verdicts().isEmpty() ? Status.OPEN : approved ? Status.APPROVED : Status.IN_REVIEW;
         return new ChangeSetUpdate(set.with(status, set.updatedBy(), now).withFailure(failure), List.of(), ChangeSetReviews.unscheduled(set))

@@ -35,6 +35,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
@@ -229,8 +230,15 @@ public final class GrayReleases {
         }
     }
 
-    /**
-     * Returns the operations that keep an item's active release from going on by itself. It ends if it has ended before, or if it or
+    /** Returns the operations that give another state the text of a stopped release, by which a retried pipeline recognizes it. */
+    public static List<Operation> copyStopped(ReadView from, KeyValue ended, ReadView to) {
+        GrayRelease release = GrayRecord.read(GrayKeys.item(ended.key()), ended);
+        return release.status() == Status.PROMOTED
+                ? List.of()
+                : new ConfigView(from).copyStaged(release.item(), release.version(), to);
+    }
+
+    /** Returns the operations that keep an item's active release from going on by itself. It ends if it has ended before, or if it or
      * another of its group is stopped; otherwise an automatic one is paused.
      */
     public static List<Operation> hold(ReadView view, ItemKey item, Predicate<GrayRelease> stopped, String why,
