@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.api.security.User;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Who wrote, discussed and published a change. */
@@ -48,6 +50,20 @@ class DecisionsApiTest extends NamespaceTest {
 
         assertThat(List.of(evaluated("a"), evaluated("b"))).containsExactly("DISABLED", "STATIC");
         assertThat(published.get("kept").findValuesAsString("name")).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yaml", "properties"})
+    void aRollbackKeepsASecretWhoseKeyWasRespelled(String format) {
+        admin().publish("orders", format,
+                "t: 1\ndb.apiKey: \"{secret}revoked\"\n".replace("\"", format.equals("yaml") ? "'" : ""));
+        admin().publish("orders", format,
+                "t: 2\ndb.api-key: \"{secret}current\"\n".replace("\"", format.equals("yaml") ? "'" : ""));
+
+        admin().ok("POST", "/configs/orders/rollback", "{'toVersion': 1}");
+
+        assertThat(user("ann", "reader", true).content("orders").replace("\"", ""))
+                .isEqualTo("t: 1\ndb.api-key: current\n");
     }
 
     @Test

@@ -69,7 +69,8 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
         };
         Next next = rollout != null && rollout.stages(change) ? staged(view, state.item(), requested) : requested;
         SecretPlace place = new SecretPlace(state.item().namespace(), state.item().name().value());
-        boolean written = next.restored == null;
+        // A rollback that keeps something has a new text, whose secrets need the same check as any other.
+        boolean written = next.restored == null || !next.kept.isEmpty();
         SecretVault.Sealed sealed = written
                 ? vault.seal(view, place, next.format, next.content)
                 : vault.reseal(view, place, next.format, next.content);

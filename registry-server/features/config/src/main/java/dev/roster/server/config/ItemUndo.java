@@ -169,13 +169,14 @@ public final class ItemUndo {
             if (!options.overwrites()) {
                 staying.addAll(logins);
             }
+            Predicate<Text> usable = valid.and(merged -> merged.settings().hasSecretsInPlace(old, now));
             Optional<Text> result = secrets.isEmpty()
                     ? Optional.of(earlier)
                     : old.with(now, List.copyOf(staying)).map(content -> new Text(earlier.format, content))
-                            .filter(valid)
+                            .filter(usable)
                             .or(() -> now
                                     .with(old, differences.stream().filter(slot -> !staying.contains(slot)).toList())
-                                    .map(content -> new Text(later.format, content)).filter(valid));
+                                    .map(content -> new Text(later.format, content)).filter(usable));
             result.ifPresentOrElse(_ -> {
                 secrets.forEach(slot -> (now.differsBesideSecrets(old, slot) ? conflicts : kept)
                         .add(note(Reason.SECRET, slot, now, old)));

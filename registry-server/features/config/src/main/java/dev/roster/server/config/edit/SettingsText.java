@@ -110,6 +110,18 @@ public final class SettingsText {
         return values;
     }
 
+    /** Returns whether each secret has the name, letter for letter, for which it was encrypted in one of two texts. */
+    public boolean hasSecretsInPlace(SettingsText one, SettingsText other) {
+        return Stream.concat(one.placedSecrets(), other.placedSecrets()).collect(Collectors.toSet())
+                .containsAll(placedSecrets().toList());
+    }
+
+    private Stream<List<String>> placedSecrets() {
+        return settings.values().stream().flatMap(setting -> setting.values().stream())
+                .filter(one -> SecretText.hasToken(one.value()))
+                .map(one -> List.of(one.path().toString(), one.value()));
+    }
+
     public List<Slot> secrets() {
         return settings.keySet().stream().filter(this::hasSecret).toList();
     }
