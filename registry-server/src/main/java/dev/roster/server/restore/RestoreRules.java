@@ -108,7 +108,8 @@ public final class RestoreRules implements Restoration.Rules {
                             set -> FlagStops.of(view, set).since(
                                     new ConfigView(backup).findLast(set).map(ReleaseEntry::version).orElse(0L))));
         }
-        return GitSources.resume(view, namespace, overrides);
+        // An earlier restore may have brought back an override whose stop was lifted.
+        return GitSources.resume(view, namespace, overrides.inEffect(view));
     }
 
     @Override

@@ -137,8 +137,10 @@ final class ChangeModel {
 
     private void take(ConfigView view, ItemKey item, ReleaseEntry entry, boolean overwrote) {
         Release release = view.findVersion(item, entry.version()).orElse(null);
+        // A restore keeps the text of a stopped release, whose review was checked when it began.
+        boolean isNew = !tags.containsKey(item + " " + entry.version());
         requireOneContent(item, entry.version(), release == null ? "(deleted)" : center.plain(release));
-        if (item.namespace().equals(ConfigCenter.PROD)) {
+        if (isNew && item.namespace().equals(ConfigCenter.PROD)) {
             requireReviewed(item, entry);
         }
         if (release == null) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.routing.KnownVersions;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.backup.KeyKinds;
+import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.HistoryPolicies;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
@@ -101,6 +102,9 @@ final class DecisionModel {
             if (KilledFlags.of(FLAGS).states(flags).getOrDefault("a", false) && killed.remove(namespace)) {
                 assertThat(mayEnable).as("someone has asked to enable the flag in %s", namespace).isTrue();
             }
+            assertThat(GitOverrides.read(center.store.view(), namespace).of(new ItemName(FLAGS)))
+                    .as("overrides in %s", namespace)
+                    .noneMatch(flag -> KilledFlags.of(FLAGS).states(flags).getOrDefault(flag, false));
             for (GrayRelease gray : center.grays.active(ADMIN, namespace)) {
                 assertThat(endedReleases).doesNotContain(gray.item() + " " + gray.version());
                 standsFor("release " + gray.item() + " " + gray.version() + " at " + gray.number(), gray.timeline());

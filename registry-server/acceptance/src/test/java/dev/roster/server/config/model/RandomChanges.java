@@ -498,7 +498,8 @@ final class RandomChanges {
     private void commit() {
         // A commit asks for it only by changing the flag.
         mayEnable = !backups.isEmpty() && !KilledFlags.of(DecisionModel.FLAGS)
-                .states(center.host.read(DecisionModel.FLAGS + ".json")).get("a");
+                .states(Objects.requireNonNullElse(center.host.read(DecisionModel.FLAGS + ".json"), ""))
+                .getOrDefault("a", true);
         var _ = center.host
                 .commit(Map.of("orders.yml", texts.fresh("orders", random.nextBoolean()), "roster.flags.orders.json",
                         texts.fresh("roster.flags.orders", false)));

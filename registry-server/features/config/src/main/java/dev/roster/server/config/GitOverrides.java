@@ -2,6 +2,7 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.check.KilledFlags;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation;
@@ -104,6 +105,14 @@ public record GitOverrides(NamespaceName namespace, List<Disabled> flags) {
         return new GitOverrides(namespace,
                 Stream.concat(flags.stream(), others.flags.stream().filter(one -> !of(one.item).contains(one.flag)))
                         .limit(MAX_FLAGS).toList());
+    }
+
+    /** Returns these overrides without those of flags that a state has enabled. */
+    public GitOverrides inEffect(ReadView view) {
+        return new GitOverrides(namespace, flags.stream().filter(one -> new ConfigView(view)
+                .findRelease(new ItemKey(namespace, one.item))
+                .map(set -> !KilledFlags.of(one.item.value()).states(set.content()).getOrDefault(one.flag, false))
+                .orElse(true)).toList());
     }
 
     /** Returns these overrides without some flags of an item. */
