@@ -152,6 +152,7 @@ nav:
       - internals/code-map.md
       - internals/store.md
       - internals/replication.md
+      - internals/restore.md
       - internals/activity.md
       - internals/faults.md
       - internals/performance.md
