@@ -38,7 +38,8 @@ class ServerAwayTest {
              "deadline": "PT30M", "defaultSteps": [], "number": 0}""";
 
     /** By the last part of the path. All else is an empty list. */
-    private static final Map<String, String> ANSWERS = Map.of("orders", ITEM, "1", ITEM, "git", NO_GIT,
+    private static final Map<String, String> ANSWERS = Map.of("orders", ITEM, "1", ITEM, "rollback", ITEM,
+            "git", NO_GIT,
             "rollout-policy", POLICY,
             "identity", "{\"name\": \"orders-lead\", \"role\": \"editor\", \"everywhere\": \"editor\"}",
             "publish-rules", "{\"reviewRequired\": false, \"approvals\": 1, \"ownApproval\": false, \"number\": 0}",
