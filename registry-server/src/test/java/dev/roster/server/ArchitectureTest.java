@@ -77,8 +77,9 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void whatFeaturesStandOnKnowsThePublicStoreAlone(String part) {
         check(classes().that().resideInAPackage(in(part + "..")).and().resideOutsideOfPackage(in("cluster.bootstrap"))
                 .should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in(part + ".."), in("argument"), in("store"), "io.micrometer.core..",
-                        "dev.roster.routing"))
+                .resideInAnyPackage(
+                        platformAnd(in(part + ".."), in("argument"), in("problem"), in("store"), "io.micrometer.core..",
+                                "dev.roster.routing"))
                 .because("access and readiness are decided below every feature and every edge"));
     }
 

@@ -1,6 +1,5 @@
 package dev.roster.server.config;
 
-import dev.roster.api.Problem.Violation;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.problem.ProblemKind;
@@ -18,6 +17,10 @@ public sealed class ConfigException extends ReportedException {
 
     ConfigException(ProblemReport report) {
         super(report);
+    }
+
+    ConfigException(String message, ProblemReport report) {
+        super(message, report);
     }
 
     /** The namespace has reached its item quota. */
@@ -97,7 +100,7 @@ public sealed class ConfigException extends ReportedException {
         private final String line;
 
         InvalidDocumentException(DocumentError flaw, String line) {
-            super(report("", flaw, line));
+            super("line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem(), report("", flaw, line));
             this.flaw = flaw;
             this.line = line;
         }
@@ -116,8 +119,8 @@ public sealed class ConfigException extends ReportedException {
             return ProblemReport
                     .of(ProblemKind.INVALID_DOCUMENT,
                             "Line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem())
-                    .withViolation(new Violation(place + "content", ProblemReport.cut(line), flaw.expected(),
-                            flaw.line(), flaw.column()));
+                    .withViolation(place + "content", ProblemReport.cut(line), flaw.expected(),
+                            flaw.line(), flaw.column());
         }
     }
 

@@ -56,7 +56,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
         format.check(document, uniqueKeys).map(flaw -> withQuoteHint(format, document, flaw)).ifPresent(flaw -> {
             throw SecretText.concerns(document)
                     ? new InvalidDocumentException(ErrorKinds.withoutValues(format, document, flaw), "")
-                    : refused(format, document, flaw);
+                    : refused(document, flaw);
         });
         requireStart(format, document);
         int bytes = content.getBytes(StandardCharsets.UTF_8).length;
@@ -92,7 +92,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
     }
 
     InvalidDocumentException rejection(DocumentError flaw) {
-        return refused(format, content, flaw);
+        return refused(content, flaw);
     }
 
     /** Returns this publication with another text. */
@@ -107,7 +107,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
      */
     static void requireStart(DocumentFormat format, String content) {
         SpringStart.firstFlaw(format, content).ifPresent(flaw -> {
-            throw refused(format, content, flaw);
+            throw refused(content, flaw);
         });
     }
 
@@ -119,7 +119,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
                         : flaw;
     }
 
-    private static InvalidDocumentException refused(DocumentFormat format, String content, DocumentError flaw) {
+    private static InvalidDocumentException refused(String content, DocumentError flaw) {
         return new InvalidDocumentException(flaw, SecretText.concerns(content)
                 ? ""
                 : content.lines().skip(flaw.line() - 1L).findFirst().orElse(""));

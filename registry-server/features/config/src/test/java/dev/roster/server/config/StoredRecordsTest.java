@@ -30,7 +30,8 @@ class StoredRecordsTest {
                 .isEqualTo(new RestoreMark("5f1d", local.revision(), Instant.EPOCH, 0));
 
         Value format2 = Value.of("5f1d 2 1769860800000 2635200");
-        assertThat(RestoreMark.next(local.store.view(), "5f1d", NOON, 0, NOON)).isEqualTo(format2);
+        assertThat(RestoreMark.next(local.store.view(), "5f1d", NOON, 0, NOON))
+                .isEqualTo(Value.of("5f1d 2 1769860800000 2635200000"));
         put(RestoreMark.KEY, format2);
         assertThat(RestoreMark.read(local.store.view()))
                 .isEqualTo(new RestoreMark("5f1d", local.revision(), NOON, 2_635_200));

@@ -57,6 +57,12 @@ public record ProblemReport(ProblemKind kind, String detail, List<Violation> vio
         return withViolation(new Violation(field, value == null ? null : cut(value.toString()), expected, null, null));
     }
 
+    /** Adds an error at a place in a document. The value is shown as it is. */
+    public ProblemReport withViolation(String field, @Nullable String value, String expected, @Nullable Integer line,
+            @Nullable Integer column) {
+        return withViolation(new Violation(field, value, expected, line, column));
+    }
+
     public ProblemReport withViolation(Violation violation) {
         List<Violation> all = new ArrayList<>(violations);
         all.add(violation);

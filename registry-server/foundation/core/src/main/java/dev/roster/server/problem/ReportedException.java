@@ -10,7 +10,8 @@ public abstract class ReportedException extends RuntimeException {
         this(report.detail(), report);
     }
 
-    ReportedException(String message, ProblemReport report) {
+    /** For a message that other texts embed, or that has to say what the violations do. */
+    protected ReportedException(String message, ProblemReport report) {
         super(message);
         this.report = report;
     }

@@ -1,6 +1,5 @@
 package dev.roster.server.config.secret;
 
-import dev.roster.api.Problem.Violation;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.problem.ProblemKind;
@@ -40,7 +39,7 @@ public abstract sealed class SecretException extends ReportedException
                     .of(temporary ? ProblemKind.SECRETS_UNAVAILABLE : ProblemKind.INVALID_DOCUMENT,
                             "Item " + place + ", line " + flaw.line() + ", column " + flaw.column() + ": "
                                     + flaw.problem())
-                    .withViolation(new Violation("content", null, flaw.expected(), flaw.line(), flaw.column())));
+                    .withViolation("content", null, flaw.expected(), flaw.line(), flaw.column()));
             this.flaw = flaw;
         }
 

@@ -1,13 +1,12 @@
 package dev.roster.server.config.transfer;
 
-import dev.roster.api.Problem.Violation;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.problem.ReportedException;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** An import failed. Nothing was changed. */
 @SuppressWarnings("serial")
@@ -18,6 +17,10 @@ public sealed class ImportException extends ReportedException {
 
     ImportException(ProblemReport report) {
         super(report);
+    }
+
+    ImportException(String message, ProblemReport report) {
+        super(message, report);
     }
 
     /** Another import is running on this member. */
@@ -33,10 +36,10 @@ public sealed class ImportException extends ReportedException {
 
     /** Adds the first 20 entries with an outcome to a problem; a preview lists all. */
     private static ProblemReport listing(ProblemKind kind, ImportReport report, Outcome outcome, String detail,
-            Function<ImportedItem, Violation> violation) {
+            BiFunction<ProblemReport, ImportedItem, ProblemReport> violation) {
         ProblemReport problem = ProblemReport.of(kind, report.count(outcome) + detail);
         for (ImportedItem item : report.items().stream().filter(one -> one.outcome() == outcome).limit(20).toList()) {
-            problem = problem.withViolation(violation.apply(item));
+            problem = violation.apply(problem, item);
         }
         return problem;
     }
@@ -46,8 +49,8 @@ public sealed class ImportException extends ReportedException {
         ImportConflictException(ImportReport entries) {
             super(listing(ProblemKind.CONFLICT, entries, Outcome.CONFLICT,
                     " items already exist with different content; nothing was imported. Set conflict to choose how to handle them",
-                    item -> new Violation(item.entry(), item.name() == null ? null : ProblemReport.cut(item.name()),
-                            "no item of this name, or the same content", null, null)));
+                    (problem, item) -> problem.withViolation(item.entry(), item.name(),
+                            "no item of this name, or the same content")));
         }
     }
 
@@ -55,9 +58,10 @@ public sealed class ImportException extends ReportedException {
     public static final class MalformedImportException extends ImportException {
         MalformedImportException(ImportReport entries) {
             super(listing(ProblemKind.INVALID_DOCUMENT, entries, Outcome.MALFORMED,
-                    " entries cannot be imported; nothing was imported", item -> {
+                    " entries cannot be imported; nothing was imported", (problem, item) -> {
                         ImportError flaw = Objects.requireNonNull(item.flaw());
-                        return new Violation(item.entry(), flaw.problem(), flaw.expected(), flaw.line(), flaw.column());
+                        return problem.withViolation(item.entry(), flaw.problem(), flaw.expected(), flaw.line(),
+                                flaw.column());
                     }));
         }
     }
@@ -65,7 +69,7 @@ public sealed class ImportException extends ReportedException {
     /** The archive is damaged, too large or malicious. The entry is empty if the archive as a whole is meant. */
     public static final class UnusableArchiveException extends ImportException {
         UnusableArchiveException(String entry, String problem, String expected) {
-            super(ProblemReport
+            super((entry.isEmpty() ? "the archive" : entry) + " " + problem + ", expected " + expected, ProblemReport
                     .of(ProblemKind.INVALID_DOCUMENT, (entry.isEmpty() ? "The archive " : entry + " ") + problem)
                     .withViolation(entry.isEmpty() ? "archive" : entry, null, expected));
         }
