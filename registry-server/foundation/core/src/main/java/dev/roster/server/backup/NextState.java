@@ -135,7 +135,7 @@ public final class NextState {
         }));
     }
 
-    /** A key that only an earlier release wrote goes back. */
+    /** A key of an undeclared kind goes back. */
     private static Policy policyOf(KeyValue key) {
         return KeyKinds.of(key.key()).orElse(Policy.GOES_BACK);
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 public final class PersonId {
     private PersonId() {}
 
-    /** Returns the id of whoever has a name now; empty for an application, a job of the server, and a name that nobody has. */
+    /** Returns the id of the user who has a name now; empty for an application, a job of the server, and an unused name. */
     public static String of(ReadView view, String name) {
         if (ExternalIdentity.isOfPerson(name)) {
             return StoredAccounts.findByName(view, name).map(Account::id).orElse("");
