@@ -47,10 +47,12 @@ final class Approvals {
     /** Returns what remembers the authors of drafts that are replaced, removed or published, since the text may live on. */
     static List<Operation> remember(ReadView view, ChangeSet set, List<ItemName> items) {
         Set<String> earlier = new TreeSet<>(earlierAuthors(view, set.key()));
-        return !earlier.addAll(set.drafts().stream().filter(draft -> items.contains(draft.item())).map(ChangeSet.DraftEntry::savedBy)
-                .filter(author -> !author.equals(set.author())).toList()) ? List.of()
-                        : List.of(new Operation.PutKey(ChangeSetKeys.authors(set.key()),
-                                new ValueWriter(FORMAT).texts(earlier).toValue()));
+        return !earlier.addAll(
+                set.drafts().stream().filter(draft -> items.contains(draft.item())).map(ChangeSet.DraftEntry::savedBy)
+                        .filter(author -> !author.equals(set.author())).toList())
+                                ? List.of()
+                                : List.of(new Operation.PutKey(ChangeSetKeys.authors(set.key()),
+                                        new ValueWriter(FORMAT).texts(earlier).toValue()));
     }
 
     /** Returns the author who is the same person as a reviewer. */
@@ -113,10 +115,12 @@ final class Approvals {
 
     /** Returns whether the user who did something to a change set at a time has been deleted since. */
     static boolean isDeleted(ReadView view, ChangeSet set, String user, Instant at) {
-        Optional<String> person = ChangeSetKeys.history(set.key()).read(view).stream().filter(one -> one.by().equals(user) && one.at().equals(at))
+        Optional<String> person = ChangeSetKeys.history(set.key()).read(view).stream()
+                .filter(one -> one.by().equals(user) && one.at().equals(at))
                 .map(Decision::person).filter(id -> !id.isEmpty()).findAny();
         // What was decided with an earlier release has no entry.
         return person.map(id -> !PersonId.exists(view, user, id)).orElseGet(
-                () -> view.find(ChangeSetKeys.set(set.key())).filter(stored -> Users.isDeleted(view, user, at, stored)).isPresent());
+                () -> view.find(ChangeSetKeys.set(set.key())).filter(stored -> Users.isDeleted(view, user, at, stored))
+                        .isPresent());
     }
 }

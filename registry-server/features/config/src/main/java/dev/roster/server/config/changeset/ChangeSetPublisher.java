@@ -155,7 +155,8 @@ public final class ChangeSetPublisher {
             return new ChangePlan(caller,
                     List.of(new ItemChange.Stage(document.item(), base, document.publication())),
                     unchanged(view, key), versions -> {
- List<Operation> operations = new ArrayList<>(operations(view, set, set.drafts(), next(view, set, set.drafts(), versions, caller.name())));
+                        List<Operation> operations = new ArrayList<>(operations(view, set, set.drafts(),
+                                next(view, set, set.drafts(), versions, caller.name())));
                         operations.addAll(further.apply(view, versions.getFirst()));
                         return operations;
                     }).exempt(Exemption.APPROVED);
@@ -174,12 +175,14 @@ public final class ChangeSetPublisher {
         Schedule schedule = checkedSchedule(caller, at, now);
         return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
             if (set.status() == Status.IN_REVIEW) {
-                return ChangeSetUpdate.of(set.with(Status.IN_REVIEW, caller.name(), now).withSchedule(schedule)).decided(view, Decision.Kind.SCHEDULED, caller.name(), schedule.at().toString());
+                return ChangeSetUpdate.of(set.with(Status.IN_REVIEW, caller.name(), now).withSchedule(schedule))
+                        .decided(view, Decision.Kind.SCHEDULED, caller.name(), schedule.at().toString());
             }
             ChangeSetReviews.requireStatus(set, PUBLISHABLE, "open, in review or approved");
             requireDrafts(set);
             requireApproved(view, set);
-            return ChangeSetUpdate.scheduled(set, schedule, caller.name(), now).decided(view, Decision.Kind.SCHEDULED, caller.name(), schedule.at().toString());
+            return ChangeSetUpdate.scheduled(set, schedule, caller.name(), now).decided(view, Decision.Kind.SCHEDULED,
+                    caller.name(), schedule.at().toString());
         });
     }
 
@@ -219,7 +222,8 @@ public final class ChangeSetPublisher {
         }
         Optional<String> held = whyHeld(store.view(), seen, schedule);
         if (held.isPresent()) {
-            return AuditContext.outside(() -> failed(key, seen, held.get() + ". Publish or schedule it again, or abandon it."));
+            return AuditContext
+                    .outside(() -> failed(key, seen, held.get() + ". Publish or schedule it again, or abandon it."));
         }
         try {
             return Optional.of(publish(key, author, Set.of(), null, UnaryOperator.identity(),
@@ -239,9 +243,8 @@ public final class ChangeSetPublisher {
         }
     }
 
-    
     private static Optional<String> whyHeld(ReadView view, ChangeSet set, Schedule schedule) {
-        
+
         if (BlockIndex.read(view).covers(view, schedule.by())) {
             return Optional.of("It was scheduled by " + schedule.by() + ", who is blocked");
         }
@@ -283,11 +286,12 @@ public final class ChangeSetPublisher {
             }
             return new ChangePlan(author, changes,
                     unchanged(view, key), versions -> {
- ChangeSet next = next(view, set, chosen, versions, author.name());
+                        ChangeSet next = next(view, set, chosen, versions, author.name());
                         result.clear();
                         result.add(next);
                         return operations(view, set, chosen, next);
-                    }).reviewedAfterwards(emergency).exempt(Approvals.suffice(view, set, rules) ? Exemption.APPROVED : null);
+                    }).reviewedAfterwards(emergency)
+                    .exempt(Approvals.suffice(view, set, rules) ? Exemption.APPROVED : null);
         });
         return result.getFirst();
     }
@@ -312,7 +316,8 @@ public final class ChangeSetPublisher {
     private static List<Operation> operations(ReadView view, ChangeSet set, List<DraftEntry> chosen, ChangeSet next) {
         List<Operation> operations = new ArrayList<>(ChangeSetReviews.unscheduled(set));
         operations.add(new PutKey(ChangeSetKeys.set(set.key()), ChangeSetRecord.write(next)));
-        operations.addAll(ChangeSetUpdate.of(next).decided(view, Decision.Kind.PUBLISHED, next.updatedBy(), null).further());
+        operations.addAll(
+                ChangeSetUpdate.of(next).decided(view, Decision.Kind.PUBLISHED, next.updatedBy(), null).further());
         operations.addAll(Approvals.remember(view, set, chosen.stream().map(DraftEntry::item).toList()));
         if (next.status() == Status.PUBLISHED) {
             operations.add(new DeleteKeys(ChangeSetKeys.open(set.key())));
@@ -327,39 +332,50 @@ public final class ChangeSetPublisher {
         String why = reason == null ? "unknown" : reason;
         String failure = why.length() > MAX_FAILURE_CHARACTERS ? why.substring(0, MAX_FAILURE_CHARACTERS) : why;
         try {
-            return Optional.of(ChangeSetUpdate.commit(store, key, seen.number(), (view, set) -> held(view, set, failure, clock.instant())));
+            return Optional.of(ChangeSetUpdate.commit(store, key, seen.number(),
+                    (view, set) -> held(view, set, failure, clock.instant())));
         } catch (ChangeSetMismatchException | ChangeSetNotFoundException e) {
             return Optional.empty();
         }
     }
 
     /** Returns the operations that note in a change set's history that its versions are gone from the next state, or are back. */
-public static List<Operation> noteVersions(ReadView present, ReadView next, KeyValue stored, String why, Instant now) {
-ChangeSet set = ChangeSetRecord.read(stored);
-Predicate<ReadView> hasVersions = view -> set.published().stream().anyMatch(one -> new ConfigView(view).history(new ItemKey(set.key().namespace(), one.item()), one.version() + 1, 1).versions().stream().anyMatch(entry -> entry.version() == one.version()));
-boolean has = hasVersions.test(next);
-if (has == hasVersions.test(present)) {
-return List.of();
-}
-DecisionHistory history = ChangeSetKeys.history(set.key());
-String gone = why + ", which has taken back what this change set had published.";
-return has && history.read(next).stream().noneMatch(one -> gone.equals(one.comment()))
-? List.of()
-: history.append(next, Decision.of(next, Decision.Kind.COMMENTED, Decision.AUTOMATIC, now, has ? why + ", which has these versions again." : gone));
-}
+    public static List<Operation> noteVersions(ReadView present, ReadView next, KeyValue stored, String why,
+            Instant now) {
+        ChangeSet set = ChangeSetRecord.read(stored);
+        Predicate<ReadView> hasVersions = view -> set.published().stream()
+                .anyMatch(one -> new ConfigView(view)
+                        .history(new ItemKey(set.key().namespace(), one.item()), one.version() + 1, 1).versions()
+                        .stream().anyMatch(entry -> entry.version() == one.version()));
+        boolean has = hasVersions.test(next);
+        if (has == hasVersions.test(present)) {
+            return List.of();
+        }
+        DecisionHistory history = ChangeSetKeys.history(set.key());
+        String gone = why + ", which has taken back what this change set had published.";
+        return has && history.read(next).stream().noneMatch(one -> gone.equals(one.comment()))
+                ? List.of()
+                : history.append(next, Decision.of(next, Decision.Kind.COMMENTED, Decision.AUTOMATIC, now,
+                        has ? why + ", which has these versions again." : gone));
+    }
 
-private static ChangeSetUpdate held(ReadView view, ChangeSet set, String failure, Instant now) {
+    private static ChangeSetUpdate held(ReadView view, ChangeSet set, String failure, Instant now) {
         boolean approved = Approvals.suffice(view, set, NamespaceRules.read(view, set.key().namespace()));
         Status status = set.verdicts().isEmpty() ? Status.OPEN : approved ? Status.APPROVED : Status.IN_REVIEW;
-        return new ChangeSetUpdate(set.with(status, set.updatedBy(), now).withFailure(failure), List.of(), ChangeSetReviews.unscheduled(set))
+        return new ChangeSetUpdate(set.with(status, set.updatedBy(), now).withFailure(failure), List.of(),
+                ChangeSetReviews.unscheduled(set))
                 .decided(view, Decision.Kind.HELD, Decision.AUTOMATIC, failure);
     }
 
     /** Returns the operations that take a change set off its schedule, given its key in {@link ReviewRequests#range}. */
     public static List<Operation> hold(ReadView view, KeyValue stored, String why, Instant now) {
         ChangeSet set = ChangeSetUpdate.base(view, ChangeSetRecord.read(stored));
-        return set.status() != Status.SCHEDULED ? List.of()
-                : held(view, set, why + " before its time, " + Objects.requireNonNull(set.schedule()).at() + ". Publish or schedule it again, or abandon it.", now)
+        return set.status() != Status.SCHEDULED
+                ? List.of()
+                : held(view, set,
+                        why + " before its time, " + Objects.requireNonNull(set.schedule()).at()
+                                + ". Publish or schedule it again, or abandon it.",
+                        now)
                         .transaction(view).then();
     }
 

@@ -61,12 +61,14 @@ public final class ChangeSetReviews {
         ChangeSet.Schedule schedule = publishAt == null
                 ? null
                 : ChangeSetPublisher.checkedSchedule(caller, publishAt, clock.instant());
-        return move(caller, key, expectedNumber, Kind.PROPOSED, null, Set.of(Status.OPEN), "open, with a draft", (set, now) -> {
-            if (set.drafts().isEmpty()) {
-                throw new ChangeSetStateException(key, set.status(), "open, with a draft");
-            }
-            return set.with(Status.IN_REVIEW, caller.name(), now).withVerdicts(List.of()).withSchedule(schedule);
-        });
+        return move(caller, key, expectedNumber, Kind.PROPOSED, null, Set.of(Status.OPEN), "open, with a draft",
+                (set, now) -> {
+                    if (set.drafts().isEmpty()) {
+                        throw new ChangeSetStateException(key, set.status(), "open, with a draft");
+                    }
+                    return set.with(Status.IN_REVIEW, caller.name(), now).withVerdicts(List.of())
+                            .withSchedule(schedule);
+                });
     }
 
     /**
@@ -97,7 +99,8 @@ public final class ChangeSetReviews {
                     ? approved(judged, caller.name(), now)
                     : ChangeSetUpdate
                             .of(judged.with(Status.IN_REVIEW, caller.name(), now).withSchedule(set.schedule()));
-            return new ChangeSetUpdate(update.next(), List.of(NamespaceRules.unchanged(view, key.namespace())), update.further()).decided(view, Kind.APPROVED, caller.name(), comment);
+            return new ChangeSetUpdate(update.next(), List.of(NamespaceRules.unchanged(view, key.namespace())),
+                    update.further()).decided(view, Kind.APPROVED, caller.name(), comment);
         });
     }
 
@@ -122,14 +125,16 @@ public final class ChangeSetReviews {
      */
     public ChangeSet reject(Caller caller, ChangeSetKey key, long expectedNumber, @Nullable String comment) {
         Publication.checkComment(comment);
-        return move(caller, key, expectedNumber, Kind.REJECTED, comment, Set.of(Status.IN_REVIEW, Status.APPROVED), "in review or approved",
+        return move(caller, key, expectedNumber, Kind.REJECTED, comment, Set.of(Status.IN_REVIEW, Status.APPROVED),
+                "in review or approved",
                 (set, now) -> set.with(Status.REJECTED, caller.name(), now)
                         .withVerdicts(verdicts(set, new Verdict(caller.name(), false, comment, now))));
     }
 
     /** Reopens a change set for editing and discards its verdicts. */
     public ChangeSet reopen(Caller caller, ChangeSetKey key, long expectedNumber) {
-        return move(caller, key, expectedNumber, Kind.REOPENED, null, Set.of(Status.IN_REVIEW, Status.APPROVED, Status.REJECTED, Status.SCHEDULED),
+        return move(caller, key, expectedNumber, Kind.REOPENED, null,
+                Set.of(Status.IN_REVIEW, Status.APPROVED, Status.REJECTED, Status.SCHEDULED),
                 "in review, approved, rejected or scheduled",
                 (set, now) -> set.with(Status.OPEN, caller.name(), now).withVerdicts(List.of()));
     }
@@ -142,7 +147,8 @@ public final class ChangeSetReviews {
             further.add(new DeleteKeys(ChangeSetKeys.open(key)));
             further.add(new DeleteKeys(ChangeSetKeys.drafts(key)));
             return new ChangeSetUpdate(
-                    set.with(Status.ABANDONED, caller.name(), clock.instant()).withDrafts(List.of()), List.of(), further).decided(view, Kind.ABANDONED, caller.name(), null);
+                    set.with(Status.ABANDONED, caller.name(), clock.instant()).withDrafts(List.of()), List.of(),
+                    further).decided(view, Kind.ABANDONED, caller.name(), null);
         });
     }
 
@@ -159,12 +165,16 @@ public final class ChangeSetReviews {
             ChangeSetUpdate.requireAll(caller, Role.EDITOR, set);
             // Comments must not push the approvals out.
             if (view.count(history.keys()) >= DecisionHistory.KEPT / 2) {
-                throw new ChangeSetStateException(key, set.status(), "with fewer than " + DecisionHistory.KEPT / 2 + " comments and decisions");
+                throw new ChangeSetStateException(key, set.status(),
+                        "with fewer than " + DecisionHistory.KEPT / 2 + " comments and decisions");
             }
             Txn txn = new Txn(List.of(history.unchanged(view), ChangeSetUpdate.unchanged(view, key)),
-                    history.append(view, Decision.of(view, Kind.COMMENTED, caller.name(), clock.instant(), comment)), List.of());
-            return Optional.of(Approvals.withHolds(view, set)).filter(_ -> Outcome.await(store.commit(txn)).succeeded());
-        }).orElseThrow(() -> new ChangeSetException.ChangeSetMismatchException(key, ChangeSetUpdate.read(store.view(), key).number()));
+                    history.append(view, Decision.of(view, Kind.COMMENTED, caller.name(), clock.instant(), comment)),
+                    List.of());
+            return Optional.of(Approvals.withHolds(view, set))
+                    .filter(_ -> Outcome.await(store.commit(txn)).succeeded());
+        }).orElseThrow(() -> new ChangeSetException.ChangeSetMismatchException(key,
+                ChangeSetUpdate.read(store.view(), key).number()));
     }
 
     /** Returns the operation that removes the change set's due key, if it has a schedule. */
@@ -190,10 +200,12 @@ public final class ChangeSetReviews {
         ChangeSet apply(ChangeSet set, Instant now);
     }
 
-    private ChangeSet move(Caller caller, ChangeSetKey key, long expectedNumber, Kind kind, @Nullable String comment, Set<Status> allowed, String needed, Move move) {
+    private ChangeSet move(Caller caller, ChangeSetKey key, long expectedNumber, Kind kind, @Nullable String comment,
+            Set<Status> allowed, String needed, Move move) {
         return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
             requireStatus(set, allowed, needed);
-            return new ChangeSetUpdate(move.apply(set, clock.instant()), List.of(), unscheduled(set)).decided(view, kind, caller.name(), comment);
+            return new ChangeSetUpdate(move.apply(set, clock.instant()), List.of(), unscheduled(set)).decided(view,
+                    kind, caller.name(), comment);
         });
     }
 

@@ -52,7 +52,9 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
     ChangeSetUpdate decided(ReadView view, Decision.Kind kind, String by, @Nullable String comment) {
         DecisionHistory history = ChangeSetKeys.history(next.key());
         return new ChangeSetUpdate(next, Stream.concat(compares.stream(), Stream.of(history.unchanged(view))).toList(),
-                Stream.concat(further.stream(), history.append(view, Decision.of(view, kind, by, next.updatedAt(), comment)).stream()).toList());
+                Stream.concat(further.stream(),
+                        history.append(view, Decision.of(view, kind, by, next.updatedAt(), comment)).stream())
+                        .toList());
     }
 
     /** Returns the update that schedules a change set. */
@@ -69,7 +71,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
      * @throws ChangeSetMismatchException if it has another number, also when it gets one meanwhile
      */
     static ChangeSet commit(Store store, ChangeSetKey key, long expectedNumber, Decider decision) {
- return OptimisticChange.byThePresent(store, view -> {
+        return OptimisticChange.byThePresent(store, view -> {
             ChangeSet set = read(view, key);
             if (set.number() != expectedNumber) {
                 throw new ChangeSetMismatchException(key, set.number());
@@ -90,7 +92,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
      * @throws dev.roster.server.security.AccessException.ForbiddenException if they are not
      */
     static ChangeSet commit(Store store, Caller caller, ChangeSetKey key, long expectedNumber, Decider decision) {
- caller.requireSomewhere(Role.EDITOR, key.namespace(), Kind.ITEMS);
+        caller.requireSomewhere(Role.EDITOR, key.namespace(), Kind.ITEMS);
         return commit(store, key, expectedNumber, (view, set) -> {
             requireAll(caller, Role.EDITOR, set);
             Accounts.requireStored(view, caller);

@@ -175,7 +175,8 @@ public final class ChangeSets {
 
     /** Returns the change set of a history's key, if the caller may read it. */
     public Optional<ChangeSet> find(Caller caller, NamespaceName namespace, Key decision) {
-        return ChangeSetUpdate.find(store.view(), new ChangeSetKey(namespace, Long.parseLong(DecisionHistory.nameOf(decision))))
+        return ChangeSetUpdate
+                .find(store.view(), new ChangeSetKey(namespace, Long.parseLong(DecisionHistory.nameOf(decision))))
                 .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set));
     }
 
@@ -197,7 +198,9 @@ public final class ChangeSets {
             return true;
         });
         return (item, version) -> Optional.ofNullable(sets.get(new PublishedDraft(item,
-                        version.action() == ReleaseEntry.Action.PROMOTED ? Objects.requireNonNull(version.restoredVersion()) : version.version())))
+                version.action() == ReleaseEntry.Action.PROMOTED
+                        ? Objects.requireNonNull(version.restoredVersion())
+                        : version.version())))
                 .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set))
                 .map(set -> new Origin(set, List.copyOf(Approvals.authors(view, set))));
     }
@@ -221,8 +224,10 @@ public final class ChangeSets {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
         List<ChangeSet> sets = view.read(ChangeSetKeys.sets(namespace), Integer.MAX_VALUE).keys().reversed().stream()
-                .filter(stored -> from == null || ChangeSetKeys.readSet(stored.key()).id() < from.before()).map(ChangeSetRecord::read)
-                .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set)).map(set -> Approvals.withHolds(view, set)).filter(wanted)
+                .filter(stored -> from == null || ChangeSetKeys.readSet(stored.key()).id() < from.before())
+                .map(ChangeSetRecord::read)
+                .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set))
+                .map(set -> Approvals.withHolds(view, set)).filter(wanted)
                 .limit(limit + 1L).toList();
         return new ChangeSetPage(view.revision().value(), sets.stream().limit(limit).toList(), sets.size() > limit);
     }
@@ -372,12 +377,14 @@ public final class ChangeSets {
         operations.add(new PutKey(ChangeSetKeys.open(key), ChangeSetRecord.writeNumber(key.id())));
         oldestBeyondLimit(view, key.namespace())
                 .ifPresent(old -> operations.addAll(List.of(new DeleteKeys(ChangeSetKeys.set(old)),
-                        new DeleteKeys(ChangeSetKeys.authors(old)), new DeleteKeys(ChangeSetKeys.repairs(old)), new DeleteKeys(ChangeSetKeys.history(old).keys()).withoutPrevious())));
+                        new DeleteKeys(ChangeSetKeys.authors(old)), new DeleteKeys(ChangeSetKeys.repairs(old)),
+                        new DeleteKeys(ChangeSetKeys.history(old).keys()).withoutPrevious())));
         List<Compare> compares = new ArrayList<>();
         compares.add(
                 seen.map(found -> Compare.modifiedAt(last, found.modified())).orElseGet(() -> Compare.absent(last)));
         if (set.status() == Status.IN_REVIEW) {
-            operations.addAll(ChangeSetUpdate.of(set).decided(view, Decision.Kind.PROPOSED, set.author(), null).further());
+            operations.addAll(
+                    ChangeSetUpdate.of(set).decided(view, Decision.Kind.PROPOSED, set.author(), null).further());
         }
         for (ChangeSetUpdate draft : drafts) {
             compares.addAll(draft.compares());

@@ -106,7 +106,8 @@ public final class WorkingCopies {
 
     private Txn creation(ReadView view, Caller caller, ItemChange change) {
         ChangeSetUpdate first = sets.withDraft(view,
-                sets.empty(view, caller, change.item().namespace(), new About(title(change.item()), null), Status.OPEN), change, caller);
+                sets.empty(view, caller, change.item().namespace(), new About(title(change.item()), null), Status.OPEN),
+                change, caller);
         return sets.creation(view, first.next(), List.of(first));
     }
 
