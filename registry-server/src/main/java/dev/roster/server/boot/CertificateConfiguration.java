@@ -78,8 +78,9 @@ class CertificateConfiguration {
 
     /** Bound after all beans and the web server exist. */
     @Bean
-    MeterBinder certificateMetrics(ServerCertificate serverCertificate, ServerCertificate managementCertificate,
-            InstantSource clock) {
+    MeterBinder certificateMetrics(ServerCertificate serverCertificate, ServerCertificate managementCertificate) {
+        // TLS goes by the machine's clock, not the cluster's.
+        InstantSource clock = InstantSource.system();
         return meters -> {
             serverCertificate.measure(clock, meters);
             managementCertificate.measure(clock, meters);

@@ -108,7 +108,7 @@ class StoreConfiguration {
         ClusterMembers members = ClusterMembers.of(cluster, data.path(), urls);
         RaftConfig config = new RaftConfig(cluster.member(), members.all(), cluster.bindAddress().getHostAddress(),
                 data.path(), cluster.electionTimeout(), cluster.heartbeatInterval(), cluster.commandTimeout(),
-                new MemberTrust(clock, random, meters).establish(cluster, members.self()),
+                new MemberTrust(InstantSource.system(), random, meters).establish(cluster, members.self()),
                 new MemberVersion(version, DataVersion.NEWEST), cluster.joinsByItself(), cluster.replica());
         long heap = Runtime.getRuntime().maxMemory();
         long maxStateBytes = properties.store().maxBytes(heap);

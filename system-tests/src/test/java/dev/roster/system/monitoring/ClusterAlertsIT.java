@@ -288,10 +288,12 @@ class ClusterAlertsIT {
     @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
     @Provokes({"RosterSecretUnreadable", "RosterMasterKeyFailing", "RosterCertificateEnds", "RosterTokenEnds"})
     void itComesBackTenDaysLaterWithAnotherMasterKey() {
-        cluster.settingsOf(third)
-                .wrappedBy(Tools.require("faketime").toString(), "-m", "--exclude-monotonic", "-f", "+10d")
-                .environment("FAKETIME_FORCE_MONOTONIC_FIX", "0")
-                .property("roster.secrets.master-key", MasterKeys.random(new SecureRandom()));
+        for (RosterProcess member : List.of(second, third)) {
+            cluster.settingsOf(member)
+                    .wrappedBy(Tools.require("faketime").toString(), "-m", "--exclude-monotonic", "-f", "+10d")
+                    .environment("FAKETIME_FORCE_MONOTONIC_FIX", "0");
+        }
+        cluster.settingsOf(third).property("roster.secrets.master-key", MasterKeys.random(new SecureRandom()));
         third.start();
         // Without the master key it never becomes ready, but it serves whoever still asks it.
         await("its data").atMost(Duration.ofMinutes(2)).ignoreExceptionsInstanceOf(UncheckedIOException.class)
@@ -302,6 +304,9 @@ class ClusterAlertsIT {
         prometheus.awaitFiring("RosterSecretUnreadable", third);
         prometheus.awaitFiring("RosterMasterKeyFailing", third);
         prometheus.awaitFiring("RosterCertificateEnds", third);
+        // Tokens go by the clock of the majority.
+        second.restart().awaitReady();
+        program.expect(200, second.address(), "GET", DEFAULT + "/keys/missed-0", "");
         prometheus.awaitFiring("RosterTokenEnds");
     }
 
