@@ -26,6 +26,7 @@ import dev.roster.server.registry.UnhealthyInstances;
 import dev.roster.server.registry.check.CheckEvaluator;
 import dev.roster.server.registry.health.HealthSurvey;
 import dev.roster.server.registry.health.InstanceHistory;
+import dev.roster.server.registry.health.LostConnections;
 import dev.roster.server.registry.health.MissingServices;
 import dev.roster.server.rollout.routing.RoutingReports;
 import dev.roster.server.rollout.routing.RuleSplits;
@@ -109,9 +110,16 @@ class RegistryConfiguration {
     }
 
     @Bean
-    CrashDetector crashDetector(RosterProperties properties, Peers peers, ClusterView cluster, Store store,
+    LostConnections lostConnections(InstantSource clock) {
+        return new LostConnections(clock);
+    }
+
+    @Bean
+    CrashDetector crashDetector(RosterProperties properties, LostConnections lost, Peers peers, ClusterView cluster,
+            Store store,
             InstantSource clock, MeterRegistry meters) {
-        return new CrashDetector(properties.registry().crashDetection(), new SuspectedInstances(store, clock), peers,
+        return new CrashDetector(properties.registry().crashDetection(), new SuspectedInstances(store, clock), lost,
+                peers,
                 cluster, store, System::nanoTime, meters);
     }
 

@@ -71,7 +71,7 @@ public final class CanaryShareEntry {
             metadata.put(CanaryShare.METADATA, share.text());
         }
         String versions = known.text(FreeText.MAX_VALUE_CHARACTERS);
-        if (versions != null && metadata.size() < FreeText.MAX_ENTRIES) {
+        if (versions != null) {
             metadata.put(KnownVersions.METADATA, versions);
         }
         return new ServiceDefinition(definition.protectionThreshold(), definition.owner(), definition.persistent(),

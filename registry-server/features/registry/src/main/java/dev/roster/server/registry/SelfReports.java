@@ -18,6 +18,7 @@ import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -104,5 +105,13 @@ public final class SelfReports {
 
     private static @Nullable String startTime(KeyValue owner) {
         return InstanceRecord.read(owner).registration().traits().metadata().get(START_TIME);
+    }
+
+    /** Returns a health indicator that an instance reports as down, and does not ignore. Checks no access. */
+    public static Optional<String> failingIndicator(ReadView view, InstanceKey instance) {
+        return current(view, instance, owner(view, instance)).map(record -> record.report().health())
+                .flatMap(health -> health.components().stream()
+                        .filter(one -> one.status().equals("DOWN") && !one.ignored())
+                        .map(SelfReport.Component::path).max(Comparator.comparingInt(String::length)));
     }
 }

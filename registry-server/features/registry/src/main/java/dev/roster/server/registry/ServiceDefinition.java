@@ -5,6 +5,7 @@ import dev.roster.server.argument.NameForm;
 import dev.roster.server.registry.instance.FlapRules;
 import dev.roster.server.registry.name.FreeText;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,9 @@ public record ServiceDefinition(double protectionThreshold, @Nullable String own
             throw new InvalidArgumentException("owner", owner, "1 to " + MAX_OWNER_CHARACTERS + " characters");
         }
         FreeText.checkText("owner", owner, MAX_OWNER_CHARACTERS);
-        FreeText.checkMetadata(metadata);
+        Map<String, String> ofUser = new HashMap<>(metadata);
+        ofUser.keySet().removeAll(CanaryShareEntry.NAMES);
+        FreeText.checkMetadata(ofUser);
         metadata = Map.copyOf(metadata);
         checkSelectors(selectors);
         selectors = Map.copyOf(selectors);

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes instances that seem to have crashed out of lookups, and brings them back. Thread-safe; writes block on the store.
@@ -97,7 +98,17 @@ public final class SuspectedInstances {
         List<Compare> bounds = List.of(Compare.unchanged(stays, view.find(stays).orElseThrow()),
                 new Compare(RegistryKeys.unhealthy(key.service()), Compare.Field.MODIFIED, Compare.Relation.LESS,
                         view.revision().value() + 1, null));
-        return Optional.of(move(stored, with(instance, InstanceStatus.DOWN, List.of(CONNECTION), since), bounds));
+        return Optional.of(move(stored, asSuspected(instance, since), bounds));
+    }
+
+    /** Returns what an instance is like once it is suspected. */
+    public static RegisteredInstance asSuspected(RegisteredInstance instance, Instant since) {
+        return with(instance, InstanceStatus.DOWN, List.of(CONNECTION), since);
+    }
+
+    /** Returns whether the name of a failing check stands for a suspicion. */
+    public static boolean isSuspicion(@Nullable String check) {
+        return CONNECTION.name().equals(check);
     }
 
     /** Returns whether the bounds allow another suspicion, going by the local replica. */

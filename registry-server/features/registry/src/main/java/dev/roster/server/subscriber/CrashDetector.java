@@ -5,6 +5,7 @@ import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.registry.SuspectedInstances;
+import dev.roster.server.registry.health.LostConnections;
 import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
@@ -46,7 +47,8 @@ import org.slf4j.LoggerFactory;
  * After the write all members are asked again, once they have applied it. So a stream that opens meanwhile is either
  * seen by that second request, or finds its instance suspected and restores it.
  *
- * <p>While a service cannot spare an instance, the verdict waits, because a successor may register.
+ * <p>While a service cannot spare an instance, the verdict waits, because a successor may register. Meanwhile all members
+ * know it as one of the {@link LostConnections}.
  *
  * <p>Thread-safe. Only {@link #tick} blocks, and its calls must not overlap.
  */
@@ -64,13 +66,18 @@ public final class CrashDetector {
     /** Keeps a request to a few kilobytes. */
     private static final int ASKED_TOGETHER = 32;
 
+    /** Enough to report an outage; asking about more would burden the members in a mass failure. */
+    private static final int MAX_LOST = 256;
+
     private static final String SUBJECT = "instance-connections";
+    private static final String LOST_SUBJECT = "lost-connections";
     private static final int VERSION = 1;
     private static final Logger log = LoggerFactory.getLogger(CrashDetector.class);
 
     private final boolean enabled;
     private final SuspectedInstances instances;
     private final InstanceConnections connections;
+    private final LostConnections lost;
     private final Peers peers;
     private final ClusterView cluster;
     private final Store store;
@@ -81,6 +88,10 @@ public final class CrashDetector {
 
     /** Those that may have been suspected, until the members have been asked again. */
     private final Set<Closed> unconfirmed = ConcurrentHashMap.newKeySet();
+    /** The closed connections that show a crash, but whose service can spare no instance. */
+    private final Set<InstanceKey> kept = ConcurrentHashMap.newKeySet();
+    private volatile Set<InstanceKey> announced = Set.of();
+
     private volatile long ticks;
 
     /**
@@ -106,11 +117,13 @@ public final class CrashDetector {
      *
      * @param enabled false to suspect no instance; this member still responds to the others, and restores
      */
-    public CrashDetector(boolean enabled, SuspectedInstances instances, Peers peers, ClusterView cluster, Store store,
+    public CrashDetector(boolean enabled, SuspectedInstances instances, LostConnections lost, Peers peers,
+            ClusterView cluster, Store store,
             LongSupplier nanoTime, MeterRegistry meters) {
         this.enabled = enabled;
         this.instances = instances;
         this.connections = new InstanceConnections(nanoTime);
+        this.lost = lost;
         this.peers = peers;
         this.cluster = cluster;
         this.store = store;
@@ -119,6 +132,7 @@ public final class CrashDetector {
                 .description("Instances that were taken out of lookups because their connection closed")
                 .register(meters);
         peers.answer(SUBJECT, this::answer);
+        peers.answer(LOST_SUBJECT, this::receiveLost);
     }
 
     /** Returns whether the caller's stream may stand for an instance. */
@@ -179,7 +193,8 @@ public final class CrashDetector {
 
     /** Returns whether {@link #tick} has anything to do. */
     public boolean hasWork() {
-        return !closed.isEmpty() || !returned.isEmpty() || !unconfirmed.isEmpty() || connections.remembersAny();
+        return !closed.isEmpty() || !returned.isEmpty() || !unconfirmed.isEmpty() || !announced.isEmpty()
+                || connections.remembersAny();
     }
 
     /** Restores the instances that have come back, and judges the connections whose time is up. */
@@ -197,14 +212,17 @@ public final class CrashDetector {
                 restore(instance);
             }
             confirm();
-            due(tick).stream().gather(Gatherers.windowFixed(ASKED_TOGETHER)).forEach(this::judge);
+            List<Closed> postponed = new ArrayList<>();
+            due(tick, postponed).stream().gather(Gatherers.windowFixed(ASKED_TOGETHER)).forEach(this::judge);
+            postponed.stream().limit(MAX_LOST).gather(Gatherers.windowFixed(ASKED_TOGETHER)).forEach(this::keep);
+            announceLost(tick);
         } catch (StoreException | CorruptStateException e) {
             log.debug("Closed connections are judged again at the next tick", e);
         }
     }
 
     /** Postpones those whose service can spare none, all to the same tick, so that it is read once a second. */
-    private List<Closed> due(long tick) {
+    private List<Closed> due(long tick, List<Closed> postponed) {
         Map<ServiceKey, Boolean> canSpare = new HashMap<>();
         List<Closed> due = new ArrayList<>();
         for (Closed one : closed.values().stream().filter(one -> one.dueTick <= tick).toList()) {
@@ -212,6 +230,7 @@ public final class CrashDetector {
                 due.add(one);
             } else {
                 closed.replace(one.instance, one, one.dueAt(tick + GRACE_TICKS - tick % GRACE_TICKS));
+                postponed.add(one);
             }
         }
         return due;
@@ -237,6 +256,54 @@ public final class CrashDetector {
             closed.remove(one.instance, one);
         }
         confirm();
+    }
+
+    private void keep(List<Closed> postponed) {
+        List<Evidence> evidence = ask(postponed, 0);
+        for (int i = 0; i < postponed.size(); i++) {
+            Closed one = postponed.get(i);
+            if (evidence.get(i).showsCrash(one.proxied)) {
+                kept.add(one.instance);
+            } else {
+                kept.remove(one.instance);
+            }
+        }
+    }
+
+    private void announceLost(long tick) {
+        kept.retainAll(closed.keySet());
+        if (kept.equals(announced) && (kept.isEmpty() || tick % GRACE_TICKS != 0)) {
+            return;
+        }
+        announced = Set.copyOf(kept);
+        List<Closed> all = closed.values().stream().filter(one -> kept.contains(one.instance)).toList();
+        ValueWriter writer = new ValueWriter(VERSION).text(peers.self()).count(all.size());
+        all.forEach(one -> write(writer, one.instance).duration(age(one)));
+        byte[] message = writer.toBytes();
+        peers.others().forEach(member -> {
+            var _ = peers.ask(member, LOST_SUBJECT, message);
+        });
+        receiveLost(message);
+    }
+
+    private byte[] receiveLost(byte[] message) {
+        ValueReader reader = new ValueReader(message, VERSION);
+        String member = reader.text("member");
+        Map<InstanceKey, Duration> ages = new HashMap<>();
+        for (int left = reader.count("connections"); left > 0; left--) {
+            ages.put(readInstance(reader), reader.duration("age"));
+        }
+        lost.replace(member, ages);
+        return new ValueWriter(VERSION).toBytes();
+    }
+
+    private static ValueWriter write(ValueWriter writer, InstanceKey instance) {
+        return writer.text(instance.service().namespace().value()).text(instance.service().name().value())
+                .text(instance.id().value());
+    }
+
+    private static InstanceKey readInstance(ValueReader reader) {
+        return InstanceKey.of(reader.text("namespace"), reader.text("service"), reader.text("id"));
     }
 
     private void confirm() {
@@ -273,8 +340,7 @@ public final class CrashDetector {
         Set<String> down = state.members().stream().filter(member -> !member.reachable()).map(ClusterMember::id)
                 .collect(Collectors.toSet());
         ValueWriter writer = new ValueWriter(VERSION).number(revision).count(due.size());
-        due.forEach(one -> writer.text(one.instance.service().namespace().value())
-                .text(one.instance.service().name().value()).text(one.instance.id().value()).text(one.address)
+        due.forEach(one -> write(writer, one.instance).text(one.address)
                 .number(age(one).toNanos()));
         byte[] request = writer.toBytes();
         List<CompletableFuture<byte[]>> asked = peers.others().stream().filter(member -> !down.contains(member))
@@ -293,7 +359,7 @@ public final class CrashDetector {
         ReadView _ = Outcome.await(store.viewNotBefore(new Revision(reader.number("revision"))));
         ValueWriter response = new ValueWriter(VERSION);
         for (int left = reader.count("connections"); left > 0; left--) {
-            InstanceKey instance = InstanceKey.of(reader.text("namespace"), reader.text("service"), reader.text("id"));
+            InstanceKey instance = readInstance(reader);
             Evidence known = connections.evidence(instance, reader.text("address"),
                     Duration.ofNanos(reader.number("age") + nanoTime.getAsLong() - received));
             response.flag(known.alive()).flag(known.othersClosed()).flag(known.othersSurvived());

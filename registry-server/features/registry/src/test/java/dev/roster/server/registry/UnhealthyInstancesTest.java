@@ -15,6 +15,7 @@ import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
 import dev.roster.server.registry.health.HealthIssue;
 import dev.roster.server.registry.health.HealthSurvey;
 import dev.roster.server.registry.health.InstanceHistory;
+import dev.roster.server.registry.health.LostConnections;
 import dev.roster.server.registry.health.MissingServices;
 import dev.roster.server.registry.instance.FailingIndicator;
 import dev.roster.server.registry.instance.InstanceStatus;
@@ -55,7 +56,8 @@ class UnhealthyInstancesTest {
     private final UnhealthyInstances unhealthy = new UnhealthyInstances(local.store, local.clock, random,
             new RegistryRules(2, false));
     private final OperatorActions operator = new OperatorActions(local.store, local.clock);
-    private final HealthSurvey survey = new HealthSurvey(local.store, new MissingServices(local.clock));
+    private final HealthSurvey survey = new HealthSurvey(local.store, new MissingServices(local.clock),
+            new LostConnections(local.clock));
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final KnownServices known = new KnownServices(local.store, meters, 1);
 

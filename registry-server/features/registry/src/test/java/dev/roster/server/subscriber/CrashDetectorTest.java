@@ -17,6 +17,9 @@ import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.SuspectedInstances;
+import dev.roster.server.registry.health.HealthSurvey;
+import dev.roster.server.registry.health.LostConnections;
+import dev.roster.server.registry.health.MissingServices;
 import dev.roster.server.registry.instance.InstanceStatus;
 import dev.roster.server.registry.name.InstanceId;
 import dev.roster.server.registry.name.InstanceKey;
@@ -51,6 +54,7 @@ class CrashDetectorTest {
     private static final String PROXY = "127.0.0.100";
 
     private final LocalStore local = new LocalStore();
+    private final LostConnections lost = new LostConnections(local.clock);
     private final ServiceCatalog catalog = new ServiceCatalog(local.store, local.clock, new Random(1));
     private final HeldInstances held = new HeldInstances(local.store, this::nanoTime);
     private final FakePeers peers = new FakePeers();
@@ -211,6 +215,21 @@ class CrashDetectorTest {
     }
 
     @Test
+    void aSparedInstanceIsReportedAsDownUntilItComesBack() {
+        HealthSurvey survey = new HealthSurvey(local.store, new MissingServices(local.clock), lost);
+        crashAtOnce(0);
+        pass(GRACE);
+        assertThat(offered()).containsExactly("0");
+        assertThat(survey.byNeed(APPLICATION, key(0).service().namespace()).getFirst().concern().check())
+                .isEqualTo("roster-connection");
+
+        connect(two, 0);
+        pass(GRACE.multipliedBy(2));
+
+        assertThat(survey.byNeed(APPLICATION, key(0).service().namespace()).getFirst().concern()).isNull();
+    }
+
+    @Test
     void aSparedInstanceThatHasComeBackStays() {
         crashAtOnce(0);
         two.reportAlive(APPLICATION, key(0));
@@ -347,7 +366,7 @@ class CrashDetectorTest {
     }
 
     private CrashDetector member(Peers own) {
-        return new CrashDetector(true, new SuspectedInstances(local.store, local.clock), own,
+        return new CrashDetector(true, new SuspectedInstances(local.store, local.clock), lost, own,
                 () -> new ClusterState("c", own.self(), "m1", 1, 1, Stream.of("m1", "m2")
                         .map(id -> new ClusterMember(id, null, true, !unreachable.contains(id), null, null, false,
                                 false))

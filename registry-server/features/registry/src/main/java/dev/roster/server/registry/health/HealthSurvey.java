@@ -55,6 +55,7 @@ public final class HealthSurvey {
 
     private final Store store;
     private final MissingServices missing;
+    private final LostConnections lost;
     private final Map<NamespaceName, Survey> surveys = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -64,9 +65,10 @@ public final class HealthSurvey {
         }
     };
 
-    public HealthSurvey(Store store, MissingServices missing) {
+    public HealthSurvey(Store store, MissingServices missing, LostConnections lost) {
         this.store = store;
         this.missing = missing;
+        this.lost = lost;
     }
 
     /** Evaluates large namespaces ahead of their queries, since a million instances take seconds. Call it periodically. */
@@ -90,14 +92,17 @@ public final class HealthSurvey {
         return missing.namespaces();
     }
 
-    /** Adds what is called and has no instance. Calls count only if the caller may read the service that makes them. */
+    /** Adds lost connections, and what is called and has no instance. Calls count only if the caller may read the service that makes them. */
     private List<ServiceHealth> withMissing(Caller caller, NamespaceName namespace, Survey survey, boolean byName) {
         Map<ServiceName, List<ServiceName>> called = missing.callers(namespace);
-        if (called.isEmpty()) {
+        List<ServiceKey> disconnected = lost.services(namespace);
+        if (called.isEmpty() && disconnected.isEmpty()) {
             return byName ? survey.byName() : survey.byNeed();
         }
         Map<ServiceName, ServiceHealth> all = new TreeMap<>();
         survey.byName().forEach(service -> all.put(service.key().name(), service));
+        disconnected.forEach(key -> all.computeIfPresent(key.name(),
+                (_, _) -> HealthEvaluator.judge(lost.service(store.view(), key), true)));
         called.forEach((name, callers) -> {
             List<String> readable = callers.stream()
                     .filter(one -> caller.may(Role.READER, new ServiceKey(namespace, one).place())).sorted()

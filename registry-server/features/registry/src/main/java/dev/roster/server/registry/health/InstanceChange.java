@@ -1,6 +1,7 @@
 package dev.roster.server.registry.health;
 
 import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.SuspectedInstances;
 import dev.roster.server.registry.instance.InstanceStatus;
 import dev.roster.server.registry.name.InstanceKey;
 import java.time.Instant;
@@ -62,6 +63,11 @@ public record InstanceChange(InstanceKey key, Instant at, Kind kind, @Nullable I
         return before.weight() == after.weight()
                 ? Optional.empty()
                 : Optional.of(of(after, now, Kind.WEIGHT, was, revision, null));
+    }
+
+    /** Returns whether the instance lost its connection or stopped its heartbeats. */
+    public boolean isCrash() {
+        return cause == Cause.EXPIRED || SuspectedInstances.isSuspicion(check);
     }
 
     /** Returns whether another event has the same kind, cause, status, weight, version and operator. */

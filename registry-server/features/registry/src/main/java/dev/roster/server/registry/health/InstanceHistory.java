@@ -121,8 +121,13 @@ public final class InstanceHistory implements AutoCloseable {
     }
 
     /** Returns the history of a service. */
-    public synchronized Remembered of(Caller caller, ServiceKey service) {
+    public Remembered of(Caller caller, ServiceKey service) {
         caller.require(Role.READER, service.place());
+        return of(service);
+    }
+
+    /** Returns the history of a service. Checks no access. */
+    public synchronized Remembered of(ServiceKey service) {
         catchUp();
         Remembered known = services(service.namespace()).getOrDefault(service,
                 new Remembered(forgottenUntil, List.of()));

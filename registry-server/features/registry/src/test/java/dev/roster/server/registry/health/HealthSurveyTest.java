@@ -55,7 +55,8 @@ class HealthSurveyTest {
     private final ServiceDefinitions definitions = new ServiceDefinitions(local.store, local.clock);
     private final InstanceHealth health = new InstanceHealth(local.store, local.clock, new Random(2));
     private final OperatorActions actions = new OperatorActions(local.store, local.clock);
-    private final HealthSurvey survey = new HealthSurvey(local.store, new MissingServices(local.clock));
+    private final HealthSurvey survey = new HealthSurvey(local.store, new MissingServices(local.clock),
+            new LostConnections(local.clock));
 
     @AfterEach
     void close() {
@@ -215,10 +216,12 @@ class HealthSurveyTest {
         for (String service : List.of("s200", "s199", "s199-new", "a-first", "z-last", "s100", "s349")) {
             register(service, "a", InstanceStatus.DOWN, null);
             assertThat(survey.byName(NAMESPACE))
-                    .isEqualTo(new HealthSurvey(local.store, new MissingServices(local.clock)).byName(NAMESPACE));
+                    .isEqualTo(new HealthSurvey(local.store, new MissingServices(local.clock),
+                            new LostConnections(local.clock)).byName(NAMESPACE));
             catalog.deregister(EDITOR, key(service, "a"));
             assertThat(survey.byName(NAMESPACE))
-                    .isEqualTo(new HealthSurvey(local.store, new MissingServices(local.clock)).byName(NAMESPACE));
+                    .isEqualTo(new HealthSurvey(local.store, new MissingServices(local.clock),
+                            new LostConnections(local.clock)).byName(NAMESPACE));
         }
     }
 
