@@ -1,11 +1,13 @@
 package dev.roster.client;
 
 import dev.roster.api.config.DeliveryReportRequest;
+import dev.roster.api.rollout.RequestReportResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Reports to the server which configuration this application has fetched, applied and rejected. The state is collected
  * when a report is due, so several {@linkplain #changed() changes} result in one report. A report is due within a
  * second of a change (with jitter, so that thousands of applications do not report at once), when health has changed
- * (checked every ten seconds), when the watch stream moves to another member, and every minute. While the server is
+ * (checked every ten seconds), when the watch stream moves to another member, and every minute or as soon as the server asks. While the server is
  * unreachable, it is tried again whenever a report is due. Thread-safe; no method blocks.
  */
 public final class ConfigReporter implements AutoCloseable {
@@ -47,7 +49,7 @@ public final class ConfigReporter implements AutoCloseable {
     private final Consumer<ConfigReporter> onClose;
     private final AtomicBoolean waiting = new AtomicBoolean();
 
-    /** By namespace, what was told last and when. Guarded by this, as is the next. */
+    /** By namespace, the last report and until when it needs no repeat. Guarded by this, as is the next. */
     private final Map<String, Told> told = new HashMap<>();
     private boolean failing;
     private volatile @Nullable Future<?> task;
@@ -64,7 +66,7 @@ public final class ConfigReporter implements AutoCloseable {
         Map<String, DeliveryReportRequest> reports();
     }
 
-    private record Told(DeliveryReportRequest report, Instant at) {}
+    private record Told(DeliveryReportRequest report, Instant until) {}
 
     ConfigReporter(Session session, String name, Source source, InstantSource clock, RandomGenerator random,
             ScheduledExecutorService scheduler, Consumer<ConfigReporter> onClose) {
@@ -89,6 +91,10 @@ public final class ConfigReporter implements AutoCloseable {
         }
         Duration delay = SHORTEST_DELAY
                 .plus(Backoff.shorten(LONGEST_DELAY.minus(SHORTEST_DELAY), 1, random));
+        reportAfter(delay);
+    }
+
+    private void reportAfter(Duration delay) {
         try {
             Future<?> unused = scheduler.schedule(this::report, delay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
@@ -133,26 +139,33 @@ public final class ConfigReporter implements AutoCloseable {
     private void tell(String namespace, DeliveryReportRequest report) {
         Told before = told.get(namespace);
         Instant now = clock.instant();
-        if (before != null && before.report.equals(report) && now.isBefore(before.at.plus(REPEAT))) {
+        if (before != null && before.report.equals(report) && now.isBefore(before.until)) {
             return;
         }
         try {
-            send(namespace, report);
-            told.put(namespace, new Told(report, now));
+            Duration interval = send(namespace, report).filter(asked -> asked.compareTo(REPEAT) < 0).orElse(REPEAT);
+            told.put(namespace, new Told(report, now.plus(interval)));
+            if (interval.compareTo(REPEAT) < 0) {
+                reportAfter(interval.plus(SHORTEST_DELAY));
+            }
             failing = false;
         } catch (RosterRejectedException e) {
             // The same report would be refused again.
-            told.put(namespace, new Told(report, now));
+            told.put(namespace, new Told(report, now.plus(REPEAT)));
             failed(e);
         } catch (RosterException e) {
             failed(e);
         }
     }
 
-    private void send(String namespace, DeliveryReportRequest report) {
+    private Optional<Duration> send(String namespace, DeliveryReportRequest report) {
         Call.Path path = new Call.Path("/namespaces").segment("namespace", namespace).literal("/config-reports")
                 .segment("client", name);
-        session.retryingFor(Duration.ZERO).tell(Call.idempotent("PUT", path, report));
+        return session.retryingFor(Duration.ZERO)
+                .askOptional(
+                        Call.idempotent("PUT", path, report).withHeaders(Map.of("Prefer", "return=representation")),
+                        RequestReportResult.class)
+                .map(RequestReportResult::interval);
     }
 
     private void failed(RosterException e) {

@@ -63,6 +63,16 @@ record Session(Requests requests, Supplier<Credentials> credentials, String name
         }
     }
 
+    /** Returns the response, if the server has sent a body. */
+    <T> Optional<T> askOptional(Call call, Class<T> type) {
+        String body = send(call);
+        try {
+            return body.isEmpty() ? Optional.empty() : Optional.of(Json.read(body, type));
+        } catch (JacksonException e) {
+            throw unreadable(call, e);
+        }
+    }
+
     <T> Page<T> askPage(Call call, Class<T> type) {
         String body = send(call);
         try {

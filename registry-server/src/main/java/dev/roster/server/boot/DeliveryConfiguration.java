@@ -12,6 +12,7 @@ import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.config.gray.RegisteredIds;
 import dev.roster.server.job.Job;
 import dev.roster.server.registry.RegistryView;
+import dev.roster.server.rollout.analysis.RegisteredHealth;
 import dev.roster.server.security.Role;
 import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.RosterProperties;
@@ -26,15 +27,17 @@ import org.springframework.context.annotation.Import;
 
 /** Delivery reports of applications, and the gray releases that depend on them. */
 @Configuration(proxyBeanMethods = false)
-@Import({ItemAdoptions.class, ItemClients.class, GrayReleases.class, GrayDriver.class, GrayWarnings.class,
+@Import({RegisteredHealth.class, ItemAdoptions.class, ItemClients.class, GrayReleases.class, GrayDriver.class,
+        GrayWarnings.class,
         Forecasts.class})
 class DeliveryConfiguration {
     private static final Duration ROUND = Duration.ofSeconds(1);
 
     @Bean
-    DeliveryReports deliveryReports(Store store, RosterProperties properties, InstantSource clock,
+    DeliveryReports deliveryReports(Store store, RegisteredHealth health, RosterProperties properties,
+            InstantSource clock,
             MeterRegistry meters, MemberCapacity capacity) {
-        return new DeliveryReports(store, properties.cluster().member(), new RegisteredHealth(store),
+        return new DeliveryReports(store, properties.cluster().member(), health,
                 capacity.reports(), clock, meters);
     }
 
@@ -54,6 +57,11 @@ class DeliveryConfiguration {
     @Bean
     Job reportJob(SharedReports reports) {
         return Job.every("delivery-reports", ROUND, reports::tick);
+    }
+
+    @Bean
+    Job rejectionJob(DeliveryReports reports) {
+        return Job.every("rejected-versions", ROUND, reports::markRejected);
     }
 
     @Bean

@@ -9,7 +9,7 @@ import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.Readiness;
 import dev.roster.server.loglevel.LogLevelHistory;
 import dev.roster.server.loglevel.LogLevels;
-import dev.roster.server.overview.LastChanges;
+import dev.roster.server.overview.CauseChanges;
 import dev.roster.server.overview.NamespaceSummaries;
 import dev.roster.server.overview.Search;
 import dev.roster.server.overview.Timeline;
@@ -33,7 +33,7 @@ import org.springframework.context.annotation.Import;
 
 /** Reads across features: the change stream and its limits, search and overviews. */
 @Configuration(proxyBeanMethods = false)
-@Import({ReadFence.class, Namespaces.class, Search.class, NamespaceSummaries.class, Timeline.class, LastChanges.class,
+@Import({ReadFence.class, Namespaces.class, Search.class, NamespaceSummaries.class, Timeline.class, CauseChanges.class,
         VersionEffects.class, LogLevelHistory.class})
 class WatchConfiguration {
 

@@ -50,6 +50,8 @@ import dev.roster.server.config.undo.Undos;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.fixture.Restores;
 import dev.roster.server.fixture.git.GitHost;
+import dev.roster.server.registry.health.InstanceHistory;
+import dev.roster.server.registry.health.LostConnections;
 import dev.roster.server.restore.RestoreRules;
 import dev.roster.server.rollout.analysis.MetricQueries;
 import dev.roster.server.rollout.analysis.RequestHistory;
@@ -181,9 +183,10 @@ final class ConfigCenter implements AutoCloseable {
         StepJudge judge = new StepJudge(new StepSamples(store, alone, _ -> true, local.clock),
                 new ServedRequests(store, new RequestHistory(alone, _ -> true, local.clock), CanaryState::runs, alone,
                         _ -> true, local.clock),
-                new InstanceReturns(store, local.clock), new MetricQueries((_, _) -> {
+                new InstanceReturns(store, local.clock), new LostConnections(local.clock),
+                new InstanceHistory(store, local.clock), new MetricQueries((_, _) -> {
                     throw new AssertionError("no plan has a query");
-                }, local.clock, Runnable::run), local.clock);
+                }, Duration.ZERO, local.clock, Runnable::run), local.clock);
         canaries = new Canaries(store, judge, local.clock);
         canaryDriver = new CanaryDriver(store, canaries, judge, new Stalls(local.clock), local.clock, new AuditLog(),
                 meters);

@@ -34,7 +34,8 @@ class PlannedFlagsTest {
         withoutPlan = center.backup();
         new NamespaceRules(center.store).set(ConfigCenter.ADMIN, ConfigCenter.REPO, 0,
                 new RolloutPolicy(false, 0, false, false,
-                        Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofMinutes(1))), null, 0));
+                        Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofMinutes(1))), null, null,
+                        0));
     }
 
     @AfterEach

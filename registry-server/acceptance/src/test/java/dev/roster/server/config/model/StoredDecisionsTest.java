@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.FlagStops;
+import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.git.GitSource;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.history.Decision;
 import dev.roster.server.history.DecisionHistory;
@@ -13,14 +18,17 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.Lineage;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Samples of the stored records of stops, decisions and restores. They never change: a new format gets a new sample. */
 class StoredDecisionsTest {
@@ -57,8 +65,31 @@ class StoredDecisionsTest {
                 .isEqualTo(new Lineage(List.of("old", "new"), List.of(new Lineage.Gap(AT, AT.plusSeconds(60)))));
     }
 
+    @Test
+    void readsABadVersionOfFormat1(@TempDir Path directory) {
+        try (ConfigCenter center = new ConfigCenter(directory, GitSource.Edits.REFUSE)) {
+            ItemKey item = new ItemKey(ConfigCenter.STAGE, new ItemName("orders"));
+            Release last = null;
+            for (String text : List.of("size: 1", "size: 0", "size: 2", "size: 0")) {
+                last = center.releases.publish(ConfigCenter.ADMIN, item,
+                        new Publication(DocumentFormat.YAML, text, null),
+                        last == null ? new Expectation.Absent() : new Expectation.Version(last.entry().version()))
+                        .release();
+            }
+            assertThat(center.releases.warning(last)).isEmpty();
+
+            store(center.store, "config/bad-versions/stage/orders/0000000000000002", "01064641494c4544");
+
+            assertThat(center.releases.warning(last))
+                    .contains("This brings back size of version 2, with which requests failed");
+        }
+    }
+
     private void store(String key, String hex) {
-        Outcome.await(
-                local.store.commit(Txn.of(new Operation.PutKey(Key.of(key), Value.of(HexFormat.of().parseHex(hex))))));
+        store(local.store, key, hex);
+    }
+
+    private static void store(Store store, String key, String hex) {
+        Outcome.await(store.commit(Txn.of(new Operation.PutKey(Key.of(key), Value.of(HexFormat.of().parseHex(hex))))));
     }
 }

@@ -19,14 +19,14 @@ record RolloutPolicyMapper(NamespaceRules rules) implements SectionMapper {
     @Override
     public Desired read(Caller caller, ObjectId id, YamlValue value, SectionMapper.Context context) {
         value.allowOnly("automaticUndo", "minRequests", "waitForCapacity", "manualPromotion", "deadline",
-                "defaultSteps", "query");
+                "defaultSteps", "query", "dataQuery");
         RolloutPolicy wanted = new RolloutPolicy(value.get("automaticUndo", YamlValue::flag, false),
                 value.get("minRequests", YamlValue::integer, 0), value.get("waitForCapacity", YamlValue::flag, false),
                 value.get("manualPromotion", YamlValue::flag, false),
                 value.get("deadline", YamlValue::duration, RolloutPolicy.DEFAULT.deadline()),
                 value.get("defaultSteps", YamlValue::items, List.<YamlValue>of()).stream()
                         .map(RolloutPolicyMapper::step).toList(),
-                value.get("query", YamlValue::text, ""), 0);
+                value.get("query", YamlValue::text, ""), value.get("dataQuery", YamlValue::text, ""), 0);
         return new Desired(form(wanted), () -> set(caller, id.namespace(), wanted));
     }
 
@@ -56,6 +56,6 @@ record RolloutPolicyMapper(NamespaceRules rules) implements SectionMapper {
                 .with("manualPromotion", policy.manualPromotion(), false)
                 .with("deadline", policy.deadline(), RolloutPolicy.DEFAULT.deadline())
                 .with("defaultSteps", steps, List.of())
-                .with("query", policy.query(), null).build();
+                .with("query", policy.query(), null).with("dataQuery", policy.dataQuery(), null).build();
     }
 }

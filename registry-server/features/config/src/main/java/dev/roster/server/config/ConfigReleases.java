@@ -496,4 +496,9 @@ public final class ConfigReleases {
      * @param kept the stopped flags and current secrets in which it differs from the requested text
      */
     public record Published(Release release, boolean first, List<ItemUndo.Note> kept) {}
+
+    /** Returns a warning if a new or previewed version brings back values that turned out badly. */
+    public Optional<String> warning(Release next) {
+        return BadVersions.revivedBy(store.view(), next);
+    }
 }

@@ -24,15 +24,17 @@ import org.jspecify.annotations.Nullable;
  * @param deadline how long a step may be overdue before it counts as stalled
  * @param defaultSteps the {@link DefaultPlan}; empty if changes reach all clients at once
  * @param query the PromQL expression that fails a rollout by returning a series; null for none
+ * @param dataQuery the expression that must return a series before a step advances; null for none
  * @param number 0 for the defaults, incremented on each update
  */
 public record RolloutPolicy(boolean automaticUndo, int minRequests, boolean waitForCapacity, boolean manualPromotion,
-        Duration deadline, List<Step> defaultSteps, @Nullable String query, long number) {
+        Duration deadline, List<Step> defaultSteps, @Nullable String query, @Nullable String dataQuery,
+        long number) {
 
     public static final RolloutPolicy DEFAULT = new RolloutPolicy(false, 0, false, false, Duration.ofMinutes(30),
-            List.of(), null, 0);
+            List.of(), null, null, 0);
 
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
     private static final int MAX_MIN_REQUESTS = 1_000_000;
     private static final int MAX_STEPS = 10;
     private static final int MAX_QUERY_CHARACTERS = 2000;
@@ -63,22 +65,26 @@ public record RolloutPolicy(boolean automaticUndo, int minRequests, boolean wait
         if (shares.size() > MAX_STEPS || !shares.equals(shares.stream().distinct().sorted().toList())) {
             throw new InvalidArgumentException("defaultSteps", shares, "at most " + MAX_STEPS + " rising percentages");
         }
-        query = query == null || query.isBlank() ? null : checked(query.strip());
+        query = query == null || query.isBlank() ? null : checked("query", query.strip());
+        dataQuery = dataQuery == null || dataQuery.isBlank() ? null : checked("dataQuery", dataQuery.strip());
+        if (query == null && dataQuery != null) {
+            throw new InvalidArgumentException("dataQuery", dataQuery, "none, or also a query");
+        }
     }
 
     /** A mistake with a variable would match no series, which looks like success. */
-    private static String checked(String query) {
+    private static String checked(String field, String query) {
         if (query.length() > MAX_QUERY_CHARACTERS) {
-            throw new InvalidArgumentException("query", query.length() + " characters",
+            throw new InvalidArgumentException(field, query.length() + " characters",
                     "at most " + MAX_QUERY_CHARACTERS);
         }
         Matcher unknown = UNKNOWN_VARIABLE.matcher(query);
         if (unknown.find()) {
-            throw new InvalidArgumentException("query", unknown.group(), "$namespace, $service, $version or $host");
+            throw new InvalidArgumentException(field, unknown.group(), "$namespace, $service, $version or $host");
         }
         Matcher text = COMPARED_AS_TEXT.matcher(query);
         if (text.find()) {
-            throw new InvalidArgumentException("query", text.group(),
+            throw new InvalidArgumentException(field, text.group(),
                     "=~ or !~, since the variable is a regular expression");
         }
         return query;
@@ -95,14 +101,16 @@ public record RolloutPolicy(boolean automaticUndo, int minRequests, boolean wait
 
     RolloutPolicy numbered(long next) {
         return new RolloutPolicy(automaticUndo, minRequests, waitForCapacity, manualPromotion, deadline, defaultSteps,
-                query, next);
+                query, dataQuery, next);
     }
 
     Value write() {
-        ValueWriter writer = new ValueWriter(FORMAT).flag(automaticUndo).number(minRequests).flag(waitForCapacity)
+        ValueWriter writer = new ValueWriter(dataQuery == null ? 2 : FORMAT).flag(automaticUndo).number(minRequests)
+                .flag(waitForCapacity)
                 .flag(manualPromotion).duration(deadline).number(number).count(defaultSteps.size());
         defaultSteps.forEach(step -> writer.octet(step.percentage).duration(step.bake));
-        return writer.optionalText(query).toValue();
+        writer.optionalText(query);
+        return (dataQuery == null ? writer : writer.text(dataQuery)).toValue();
     }
 
     static RolloutPolicy read(Value value) {
@@ -116,15 +124,16 @@ public record RolloutPolicy(boolean automaticUndo, int minRequests, boolean wait
         List<Step> steps = IntStream.range(0, reader.version() == 1 ? 0 : reader.count("defaultSteps"))
                 .mapToObj(_ -> new Step(reader.octet("percentage"), reader.duration("bake"))).toList();
         String query = reader.version() == 1 ? null : reader.optionalText("query");
+        String dataQuery = reader.version() < FORMAT ? null : reader.text("dataQuery");
         reader.end();
         return new RolloutPolicy(automaticUndo, minRequests, waitForCapacity, manualPromotion, deadline, steps, query,
-                number);
+                dataQuery, number);
     }
 
     String describe() {
         return "default steps " + defaultSteps.stream().map(step -> step.percentage + "% " + step.bake).toList()
                 + ", automatic undo " + automaticUndo + ", min requests " + minRequests + ", wait for capacity "
                 + waitForCapacity + ", manual promotion " + manualPromotion + ", deadline " + deadline
-                + (query == null ? "" : ", query " + query);
+                + (query == null ? "" : ", query " + query) + (dataQuery == null ? "" : ", data query " + dataQuery);
     }
 }

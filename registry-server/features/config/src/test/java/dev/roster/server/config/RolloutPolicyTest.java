@@ -7,6 +7,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,15 @@ class RolloutPolicyTest {
         assertThat(policy("up", 10).write()).isEqualTo(sample);
     }
 
+    @Test
+    void readsAndWritesFormat3() {
+        Value sample = Value.of(HexFormat.of().parseHex("03010000007800020001027570016e"));
+        RolloutPolicy policy = new RolloutPolicy(true, 0, false, false, MINUTE, List.of(), "up", "n", 1);
+
+        assertThat(RolloutPolicy.read(sample)).isEqualTo(policy);
+        assertThat(policy.write()).isEqualTo(sample);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"up{job='$service'}", "up{job=~'$app'}", "up{job=~'${service}'}",
             "up{instance != \"$host:80\"}"})
@@ -43,6 +53,6 @@ class RolloutPolicyTest {
 
     private static RolloutPolicy policy(String query, int... steps) {
         return new RolloutPolicy(true, 0, false, false, MINUTE,
-                IntStream.of(steps).mapToObj(share -> new RolloutPolicy.Step(share, MINUTE)).toList(), query, 1);
+                IntStream.of(steps).mapToObj(share -> new RolloutPolicy.Step(share, MINUTE)).toList(), query, null, 1);
     }
 }

@@ -27,6 +27,6 @@ public final class DefaultPlans {
                 new RolloutPolicy(false, 0, false, false,
                         Duration.ofMinutes(1),
                         IntStream.of(percentages).mapToObj(one -> new RolloutPolicy.Step(one, bake)).toList(), null,
-                        0));
+                        null, 0));
     }
 }

@@ -85,20 +85,25 @@ public record Adoption(long revision, ItemKey item, long version, int clients, i
      * @param client which one
      * @param application its name, null if not reported
      * @param report its report on the item
-     * @param reportedAt since when the report has been unchanged
+     * @param reportedAt since when the report has been unchanged; on the version of a gray release, when it came last
      * @param service the service that it is registered as, null if not reported
      * @param instance its id in the registry, null if not reported
+     * @param counts whether it counts toward the verdict on a gray release, which the report of a mere reader does not
      */
     public record Client(ClientName client, @Nullable String application, ItemReport report, Instant reportedAt,
-            @Nullable String service, @Nullable String instance) {
+            @Nullable String service, @Nullable String instance, boolean counts) {
 
         /** Creates a client that names no registered instance. */
         public Client(ClientName client, @Nullable String application, ItemReport report, Instant reportedAt) {
-            this(client, application, report, reportedAt, null, null);
+            this(client, application, report, reportedAt, null, null, true);
+        }
+
+        public ClientKey key() {
+            return new ClientKey(application, client);
         }
 
         Client with(ItemReport other) {
-            return new Client(client, application, other, reportedAt, service, instance);
+            return new Client(client, application, other, reportedAt, service, instance, counts);
         }
 
         boolean isShownTo(Caller caller, ItemKey item) {

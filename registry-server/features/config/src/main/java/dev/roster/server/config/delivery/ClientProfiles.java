@@ -33,8 +33,8 @@ final class ClientProfiles {
 
     private final Caller caller;
     private final NamespaceName namespace;
-    private final Map<ClientName, SortedSet<String>> profiles = new HashMap<>();
-    private final Map<ClientName, Set<String>> includingHidden = new HashMap<>();
+    private final Map<ClientKey, SortedSet<String>> profiles = new HashMap<>();
+    private final Map<ClientKey, Set<String>> includingHidden = new HashMap<>();
 
     ClientProfiles(Caller caller, NamespaceName namespace) {
         this.caller = caller;
@@ -43,7 +43,7 @@ final class ClientProfiles {
 
     /** Adds a report that this member received. */
     void add(ClientReport report) {
-        report.items().forEach(item -> note(report.client(), report.application(), item.item()));
+        report.items().forEach(item -> note(report.key(), item.item()));
     }
 
     /** Adds the clients of other members from their shared summaries. */
@@ -51,23 +51,24 @@ final class ClientProfiles {
         for (String prefix : clients.stream().flatMap(client -> prefixes(client.application())).distinct().toList()) {
             for (KeyValue stored : view.read(SummaryRecord.keys(namespace, prefix), MAX_SUMMARIES).keys()) {
                 ItemName item = SummaryRecord.item(stored.key());
-                SummaryRecord.read(item, stored).named().forEach(one -> note(one.client(), one.application(), item));
+                SummaryRecord.read(item, stored).named().forEach(one -> note(one.key(), item));
             }
         }
     }
 
     /** Returns a client's profiles sorted by name; reports do not include the activation order. */
-    List<String> of(ClientName client) {
+    List<String> of(ClientKey client) {
         SortedSet<String> known = profiles.get(client);
         return known == null ? List.of() : List.copyOf(known);
     }
 
     /** Returns whether a client has a profile that only items which the caller may not read reveal. */
-    boolean hasHidden(ClientName client) {
+    boolean hasHidden(ClientKey client) {
         return includingHidden.getOrDefault(client, Set.of()).size() > of(client).size();
     }
 
-    private void note(ClientName client, @Nullable String application, ItemName item) {
+    private void note(ClientKey client, ItemName item) {
+        String application = client.application();
         String name = item.value();
         if (!name.equals(application)) {
             prefixes(application).filter(name::startsWith).findFirst().map(prefix -> name.substring(prefix.length()))

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param application its name, at most {@value #MAX_NAME} characters, null if not reported
  * @param healthy whether the application considers itself healthy
  * @param items 1 to {@value #MAX_ITEMS}, each once
- * @param service the service that it is registered as in this namespace, null if not reported
+ * @param service the service that it is registered as, null if not reported
  * @param instance its id in the registry, null if not reported
  */
 public record ClientReport(NamespaceName namespace, ClientName client, @Nullable String application,
@@ -60,12 +60,12 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
         this(namespace, client, application, healthy, items, null, null);
     }
 
-    ClientReport withItems(List<ItemReport> others) {
-        return new ClientReport(namespace, client, application, healthy, others, service, instance);
+    ClientKey key() {
+        return new ClientKey(application, client);
     }
 
-    ClientReport withoutService() {
-        return new ClientReport(namespace, client, application, healthy, items, null, instance);
+    ClientReport withItems(List<ItemReport> others) {
+        return new ClientReport(namespace, client, application, healthy, others, service, instance);
     }
 
     /** Returns the most urgent state among the items that exist for the client. */
@@ -154,13 +154,18 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
             };
         }
 
+        /** Returns whether the application runs with all that a version has changed. */
+        public boolean hasTried(long version) {
+            return applied == version && errors.isEmpty() && !changeAwaitsRestart() && !overridesChange();
+        }
+
         /** Returns whether a property that the applied version changed is overridden. */
         boolean overridesChange() {
             return properties.overriddenVersion() > 0 && properties.overriddenVersion() >= applied;
         }
 
         /** Returns whether a restart is due, unless it is known that only earlier versions need it. */
-        boolean changeAwaitsRestart() {
+        public boolean changeAwaitsRestart() {
             return state() == DeliveryState.NEEDS_RESTART
                     && (properties.version() == 0 || properties.version() >= applied);
         }

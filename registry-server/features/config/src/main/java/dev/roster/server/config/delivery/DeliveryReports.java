@@ -1,11 +1,12 @@
 package dev.roster.server.config.delivery;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.BadVersions;
 import dev.roster.server.config.ConfigView;
-import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.delivery.Adoption.Client;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ClientReport.BindingError;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
@@ -16,8 +17,10 @@ import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,6 +45,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -51,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * summaries that other members write through {@link SharedReports}. Thread-safe. Blocks only on a lock that is held for
  * microseconds, or for milliseconds while all reports are counted.
  *
- * <p>A report replaces the same client's previous one in the namespace. It expires after {@link #LIFETIME}, so clients
+ * <p>A report replaces the previous one of the same application and client in the namespace. It expires after {@link #LIFETIME}, so clients
  * must repeat it, and those that have stopped are forgotten.
  */
 public final class DeliveryReports {
@@ -79,7 +84,8 @@ public final class DeliveryReports {
     /** Maximum members whose summaries are read. A cluster has far fewer. */
     private static final int MAX_MEMBERS = 100;
 
-    private record Reporter(NamespaceName namespace, ClientName client) {}
+    /** @param outsider the user, if that may not act for the application; it must not replace the application's own reports */
+    private record Reporter(NamespaceName namespace, ClientKey client, @Nullable String outsider) {}
 
     /**
      * A report.
@@ -87,7 +93,7 @@ public final class DeliveryReports {
      * @param at when it came last
      * @param since per item, since when its report has been unchanged
      */
-    private record Kept(String user, ClientReport report, Instant at, List<Instant> since, boolean readsSecrets) {}
+    private record Kept(Reporter reporter, ReportSender sender, ClientReport report, Instant at, List<Instant> since) {}
 
     private final Store store;
     private final String self;
@@ -97,9 +103,10 @@ public final class DeliveryReports {
     private final Counter received;
     private final Counter refused;
 
-    /** In the order of the last report, the oldest first. Guarded by itself, as are the next four. */
+    /** In the order of the last report, the oldest first. Guarded by itself, as are the next five. */
     private final Map<Reporter, Kept> reports = new LinkedHashMap<>();
     private final Map<String, SequencedSet<Reporter>> byUser = new HashMap<>();
+    private final Map<NamespaceName, Map<Reporter, Kept>> byNamespace = new HashMap<>();
     private final ReportBudget budget = new ReportBudget();
     private long second;
     private FairLimit<String> ofSecond = new FairLimit<>(MAX_REPORTS_PER_SECOND);
@@ -107,6 +114,9 @@ public final class DeliveryReports {
 
     /** Items whose reports may have changed since they were last shared. Guarded by {@link #reports}. */
     private final Set<ItemKey> changed = new LinkedHashSet<>();
+
+    /** Versions that applications have rejected, until they are marked. Guarded by {@link #reports}. */
+    private final Map<ItemKey, Long> rejected = new HashMap<>();
 
     /** Creates an instance without external health information. */
     public DeliveryReports(Store store, String self, InstantSource clock, MeterRegistry meters) {
@@ -148,13 +158,19 @@ public final class DeliveryReports {
     }
 
     /**
-     * Stores a report, replacing the client's previous one. A service that the caller may not register is left out, so
-     * that no application can pass for an instance of another.
+     * Stores a report on items that the caller may read, replacing the client's previous one.
      *
      * @return false if it was rejected by the rate limit
      */
     public boolean add(Caller caller, ClientReport report) {
-        requireReadable(caller, report);
+        report.items()
+                .forEach(item -> caller.require(Role.READER, new ItemKey(report.namespace(), item.item()).place()));
+        ReportSender sender = ReportSender.of(caller, report);
+        String application = report.application();
+        Reporter reporter = new Reporter(report.namespace(), report.key(), application != null && caller
+                .may(Role.APPLICATION, AccessScope.of(AccessScope.Kind.SERVICES, report.namespace(), application))
+                        ? null
+                        : caller.name());
         Instant now = clock.instant();
         Kept before;
         synchronized (reports) {
@@ -164,16 +180,17 @@ public final class DeliveryReports {
             }
             received.increment();
             dropOld(now);
-            Reporter reporter = new Reporter(report.namespace(), report.client());
             before = reports.remove(reporter);
             forget(before);
-            ClientReport bounded = budget.take(caller.name(),
-                    mayClaimService(caller, report) ? report : report.withoutService());
-            Kept kept = new Kept(caller.name(), bounded, now, since(bounded, now, before),
-                    caller.readsSecrets(report.namespace()));
+            ClientReport bounded = budget.take(caller.name(), report);
+            Kept kept = new Kept(reporter, sender, bounded, now, since(bounded, now, before));
             reports.put(reporter, kept);
-            byUser.computeIfAbsent(kept.user, _ -> new LinkedHashSet<>()).add(reporter);
+            byUser.computeIfAbsent(sender.user(), _ -> new LinkedHashSet<>()).add(reporter);
+            byNamespace.computeIfAbsent(report.namespace(), _ -> new LinkedHashMap<>()).put(reporter, kept);
             change(kept);
+            report.items().stream()
+                    .filter(one -> sender.home() != null && !one.errors().isEmpty() && one.fetched() > one.applied())
+                    .forEach(one -> rejected.put(new ItemKey(report.namespace(), one.item()), one.fetched()));
             if (reports.size() > maxReports) {
                 forget(reports.remove(Collections.max(byUser.values(), Comparator.comparingInt(Set::size)).getFirst()));
             }
@@ -186,6 +203,20 @@ public final class DeliveryReports {
         return true;
     }
 
+    /** Stores which versions applications have rejected, since their next reports no longer say so. Blocks on the store. */
+    public void markRejected() {
+        Map<ItemKey, Long> taken;
+        synchronized (reports) {
+            taken = Map.copyOf(rejected);
+            rejected.clear();
+        }
+        ReadView view = store.view();
+        taken.forEach((item, version) -> new ConfigView(view).findVersion(item, version)
+                .map(_ -> BadVersions.mark(view, item, version, BadVersions.Reason.REJECTED))
+                .filter(marks -> !marks.isEmpty())
+                .ifPresent(marks -> Outcome.await(store.commit(new Txn(List.of(), marks, List.of())))));
+    }
+
     /** Sets the observer that is notified of changes in later reports. */
     public void observe(DeliveryObserver next) {
         observer = next;
@@ -195,19 +226,6 @@ public final class DeliveryReports {
         return before.items().stream().noneMatch(said -> said.item().equals(item.item())
                 && said.fetched() == item.fetched() && said.applied() == item.applied()
                 && said.errors().isEmpty() == item.errors().isEmpty());
-    }
-
-    /** Reporting on an item requires read access, because a report can abort its gray release. */
-    private static void requireReadable(Caller caller, ClientReport report) {
-        caller.requireSomewhere(Role.APPLICATION, report.namespace(), null);
-        report.items()
-                .forEach(item -> caller.require(Role.READER, new ItemKey(report.namespace(), item.item()).place()));
-    }
-
-    private static boolean mayClaimService(Caller caller, ClientReport report) {
-        String service = report.service();
-        return service == null
-                || caller.may(Role.APPLICATION, AccessScope.of(AccessScope.Kind.SERVICES, report.namespace(), service));
     }
 
     private boolean isWithinRate(Caller caller, Instant now) {
@@ -242,27 +260,23 @@ public final class DeliveryReports {
                 .findFirst().orElse(Count.none(version));
     }
 
-    /**
-     * The clients of an item on all members.
-     *
-     * @param healthy those that are known by name, unless the registry has them as unhealthy or out of service
-     * @param complete whether all are known by name
-     */
-    public record Subscribers(int count, List<Adoption.Client> healthy, boolean complete) {}
-
     /** Returns the clients of an item. Checks no access. */
-    public Subscribers subscribers(ItemKey item) {
+    public ItemSubscribers subscribers(ItemKey item) {
         DeliverySummary all = summary(store.view(), item, Long.MAX_VALUE);
-        Set<ClientName> seen = new HashSet<>();
-        return new Subscribers(all.clients(), all.named().stream().filter(one -> seen.add(one.client())).filter(one -> {
-            String service = one.service();
-            return service == null || health.isServing(item.namespace(), service, one.id());
-        }).toList(), all.named().size() >= all.clients());
+        // A client that switched members is known to both for a while.
+        Map<ClientKey, Client> latest = new LinkedHashMap<>();
+        all.named().stream().filter(Client::counts).forEach(one -> latest.merge(one.key(), one,
+                BinaryOperator.maxBy(Comparator.comparing(Client::reportedAt))));
+        Map<Client, ClientHealth.Standing> named = new LinkedHashMap<>();
+        latest.values().forEach(one -> named.put(one, Optional.ofNullable(one.service())
+                .map(service -> health.of(item.namespace(), service, one.id(), one.reportedAt()))
+                .orElse(ClientHealth.Standing.UNREGISTERED)));
+        return new ItemSubscribers(all.clients(), all.versions(), named, all.named().size() >= all.clients());
     }
 
     /** Returns the reports with errors on an item; of other members, a sample. */
     public List<ItemReport> failures(ItemKey item) {
-        return summary(store.view(), item, 0).named().stream().map(Adoption.Client::report)
+        return summary(store.view(), item, 0).named().stream().filter(Client::counts).map(Client::report)
                 .filter(report -> !report.errors().isEmpty()).toList();
     }
 
@@ -284,7 +298,7 @@ public final class DeliveryReports {
     /** Returns a sample failure for a version of an item: a client and one error that it reports. */
     public Optional<String> findFailure(ItemKey item, long version) {
         return summary(store.view(), item, version).named().stream()
-                .filter(one -> one.report().fetched() == version && !one.report().errors().isEmpty())
+                .filter(one -> one.counts() && one.report().fetched() == version && !one.report().errors().isEmpty())
                 .findFirst().map(one -> {
                     BindingError error = one.report().errors().getFirst();
                     // The step may have named either id.
@@ -321,8 +335,7 @@ public final class DeliveryReports {
         List<ConfigSubscriber> followers = new ArrayList<>();
         synchronized (reports) {
             dropOld(clock.instant());
-            reports.values().stream().filter(kept -> kept.report.namespace().equals(namespace))
-                    .forEach(kept -> forEach(kept, followers::add));
+            in(namespace).forEach(kept -> forEach(kept, followers::add));
         }
         return afterRotations(followers);
     }
@@ -339,18 +352,15 @@ public final class DeliveryReports {
         return followers;
     }
 
+    private Collection<Kept> in(NamespaceName namespace) {
+        return byNamespace.getOrDefault(namespace, Map.of()).values();
+    }
+
     private static void forEach(Kept kept, Consumer<ConfigSubscriber> use) {
         List<ItemReport> items = kept.report.items();
         for (int i = 0; i < items.size(); i++) {
-            use.accept(new ConfigSubscriber(kept.report.namespace(), kept.report, items.get(i), kept.since.get(i)));
+            use.accept(new ConfigSubscriber(kept.sender, kept.report, items.get(i), kept.since.get(i), kept.at));
         }
-    }
-
-    /** Returns the items with a gray release, whose clients' health is re-evaluated even without new reports. */
-    Set<ItemKey> watched(int limit) {
-        Set<ItemKey> items = new LinkedHashSet<>();
-        store.view().read(GrayMark.all(), limit).keys().forEach(stored -> items.add(GrayMark.item(stored.key())));
-        return items;
     }
 
     /** Removes and returns items whose reports have changed. */
@@ -387,16 +397,18 @@ public final class DeliveryReports {
         currentVersions.keySet().forEach(item -> followers.put(item, new ArrayList<>()));
         synchronized (reports) {
             dropOld(clock.instant());
-            reports.values().forEach(kept -> forEach(kept, one -> {
-                List<ConfigSubscriber> ofItem = followers.get(one.item());
-                if (ofItem != null) {
-                    ofItem.add(one);
-                }
-            }));
+            currentVersions.keySet().stream().map(ItemKey::namespace).distinct().flatMap(one -> in(one).stream())
+                    .forEach(kept -> forEach(kept, one -> {
+                        List<ConfigSubscriber> ofItem = followers.get(one.item());
+                        if (ofItem != null) {
+                            ofItem.add(one);
+                        }
+                    }));
         }
         Map<ItemKey, DeliverySummary> summaries = new LinkedHashMap<>();
-        followers.forEach((item, all) -> summaries.put(item,
-                DeliverySummary.of(afterRotations(all), Objects.requireNonNull(currentVersions.get(item)), health)));
+        ConfigView view = new ConfigView(store.view());
+        followers.forEach((item, all) -> summaries.put(item, DeliverySummary.of(afterRotations(all),
+                Objects.requireNonNull(currentVersions.get(item)), view.grayVersion(item).orElse(-1), health)));
         return summaries;
     }
 
@@ -444,9 +456,13 @@ public final class DeliveryReports {
 
     private void forget(@Nullable Kept kept) {
         if (kept != null) {
-            budget.release(kept.user, kept.report);
-            byUser.computeIfPresent(kept.user, (_, all) -> {
-                all.remove(new Reporter(kept.report.namespace(), kept.report.client()));
+            budget.release(kept.sender.user(), kept.report);
+            byUser.computeIfPresent(kept.sender.user(), (_, all) -> {
+                all.remove(kept.reporter);
+                return all.isEmpty() ? null : all;
+            });
+            byNamespace.computeIfPresent(kept.report.namespace(), (_, all) -> {
+                all.remove(kept.reporter);
                 return all.isEmpty() ? null : all;
             });
             change(kept);
@@ -476,10 +492,12 @@ public final class DeliveryReports {
         Map<ItemKey, SortedMap<String, Integer>> counts = new HashMap<>();
         synchronized (reports) {
             dropOld(clock.instant());
-            reports.values().stream().filter(kept -> !kept.readsSecrets).forEach(kept -> kept.report.items().stream()
-                    .map(one -> new ItemKey(kept.report.namespace(), one.item())).filter(items::contains)
-                    .forEach(item -> counts.computeIfAbsent(item, _ -> new TreeMap<>())
-                            .merge(Objects.requireNonNullElse(kept.report.application(), ""), 1, Integer::sum)));
+            reports.values().stream().filter(kept -> !kept.sender.readsSecrets())
+                    .forEach(kept -> kept.report.items().stream()
+                            .map(one -> new ItemKey(kept.report.namespace(), one.item())).filter(items::contains)
+                            .forEach(item -> counts.computeIfAbsent(item, _ -> new TreeMap<>())
+                                    .merge(Objects.requireNonNullElse(kept.report.application(), ""), 1,
+                                            Integer::sum)));
         }
         return counts;
     }

@@ -2,6 +2,7 @@ package dev.roster.server.config.delivery;
 
 import dev.roster.server.config.delivery.Adoption.Client;
 import dev.roster.server.config.delivery.Adoption.Count;
+import dev.roster.server.config.delivery.ClientHealth.State;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +32,9 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
     /** Maximum size of all property lists in a shared summary, divided evenly among its applications. */
     static final int MAX_SHARED_PROPERTY_CHARACTERS = 36_000;
 
+    /** Clients with the version of a gray release that a summary names in any case, since its step waits for one of them. */
+    private static final int WITNESSES = 5;
+
     static final DeliverySummary EMPTY = new DeliverySummary(0, List.of(), List.of());
 
     /** By state, the most urgent first, then by id. */
@@ -41,38 +46,57 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
         named = List.copyOf(named);
     }
 
-    /** Summarizes the reports on an item, given its current version. */
-    static DeliverySummary of(List<ConfigSubscriber> followers, long currentVersion, ClientHealth health) {
+    /**
+     * Summarizes the reports on an item, without those of instances that have stopped.
+     *
+     * @param staged the version of its gray release; -1 without one
+     */
+    static DeliverySummary of(List<ConfigSubscriber> subscribers, long currentVersion, long staged,
+            ClientHealth health) {
         Map<Long, Count> counts = new TreeMap<>(Comparator.reverseOrder());
-        for (ConfigSubscriber follower : followers) {
-            ItemReport report = follower.report();
-            int applied = report.isApplied() ? 1 : 0;
-            int failed = report.errors().isEmpty() ? 0 : 1;
-            int ill = follower.isWell(health) ? 0 : 1;
-            counts.merge(report.applied(), new Count(report.applied(), 1, applied, 0, 0, ill, StateCounts.of(report)),
-                    Count::plus);
-            counts.merge(report.fetched(), new Count(report.fetched(), 0, 0, 1, failed, 0), Count::plus);
+        List<Client> all = new ArrayList<>();
+        List<Client> tried = new ArrayList<>();
+        for (ConfigSubscriber subscriber : subscribers) {
+            State state = subscriber.standing(health).state();
+            ItemReport report = subscriber.report();
+            boolean inTrial = report.fetched() == staged || report.applied() == staged;
+            Client client = subscriber.named(inTrial ? subscriber.at() : subscriber.since(),
+                    subscriber.sender().isApplication() || state != State.UNREGISTERED);
+            if (state == State.STOPPED) {
+                continue;
+            }
+            all.add(client);
+            if (client.counts() || !inTrial) {
+                boolean vouches = !inTrial || state != State.CRASHED;
+                boolean unhealthy = !subscriber.all().healthy() || state == State.UNHEALTHY || state == State.CRASHED;
+                counts.merge(report.applied(), new Count(report.applied(), 1, vouches && report.isApplied() ? 1 : 0, 0,
+                        0, unhealthy ? 1 : 0, vouches ? StateCounts.of(report) : StateCounts.NONE), Count::plus);
+                counts.merge(report.fetched(),
+                        new Count(report.fetched(), 0, 0, 1, report.errors().isEmpty() ? 0 : 1, 0), Count::plus);
+                if (vouches && report.hasTried(staged)) {
+                    tried.add(client);
+                }
+            }
         }
-        List<Client> behind = followers.stream().filter(one -> one.report().isBehind(currentVersion))
-                .map(ConfigSubscriber::named).sorted(ORDER).limit(DeliveryReports.MAX_PENDING).toList();
-        List<Client> others = behind.size() >= MAX_SHARED_NAMES
-                ? List.of()
-                : first(followers.stream().filter(one -> !one.report().isBehind(currentVersion)),
-                        MAX_SHARED_NAMES - behind.size());
-        return new DeliverySummary(followers.size(), List.copyOf(counts.values()),
-                Stream.concat(behind.stream(), others.stream()).toList());
+        List<Client> named = new ArrayList<>(
+                first(tried.stream(), Comparator.comparing(Client::reportedAt).reversed(), WITNESSES));
+        Map<Boolean, List<Client>> behind = all.stream().filter(one -> !named.contains(one))
+                .collect(Collectors.partitioningBy(one -> one.report().isBehind(currentVersion)));
+        named.addAll(first(behind.getOrDefault(true, List.of()).stream(), ORDER, DeliveryReports.MAX_PENDING));
+        named.addAll(first(behind.getOrDefault(false, List.of()).stream(), ORDER, MAX_SHARED_NAMES - named.size()));
+        return new DeliverySummary(all.size(), List.copyOf(counts.values()), named);
     }
 
     /** Returns the first in order, without sorting thousands for a few. */
-    private static List<Client> first(Stream<ConfigSubscriber> followers, int most) {
-        PriorityQueue<Client> first = new PriorityQueue<>(ORDER.reversed());
-        followers.forEach(one -> {
-            first.add(one.named());
+    private static List<Client> first(Stream<Client> clients, Comparator<Client> order, int most) {
+        PriorityQueue<Client> first = new PriorityQueue<>(order.reversed());
+        clients.forEach(one -> {
+            first.add(one);
             if (first.size() > most) {
                 first.remove();
             }
         });
-        return first.stream().sorted(ORDER).toList();
+        return first.stream().sorted(order).toList();
     }
 
     List<String> applications() {

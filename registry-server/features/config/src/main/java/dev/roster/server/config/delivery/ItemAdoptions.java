@@ -21,10 +21,12 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -127,7 +129,7 @@ public final class ItemAdoptions {
             Tally tally = Objects.requireNonNull(tallies.get(one.item().name()));
             return new ItemAdoption(one.item(), one.current(), ItemNotes.read(stored, one.item()),
                     view.grayVersion(one.item()), tally.clients, tally.well, tally.failed, tally.example,
-                    tally.states, tally.stateExample);
+                    tally.states, tally.stateExample());
         });
     }
 
@@ -187,6 +189,8 @@ public final class ItemAdoptions {
         private @Nullable Client example;
         private StateCounts states = StateCounts.NONE;
         private @Nullable Client stateExample;
+        private final List<Client> notUsing = new ArrayList<>();
+        private final Set<String> used = new HashSet<>();
 
         Tally(long current, OptionalLong gray, Predicate<Client> shown) {
             this.shown = shown;
@@ -224,14 +228,31 @@ public final class ItemAdoptions {
 
         private void consider(Client client) {
             ItemReport report = client.report();
+            report.properties().listed().stream().filter(one -> one.state() != DeliveryState.NOT_USED)
+                    .forEach(one -> used.add(one.name()));
             if (!shown.test(client)) {
                 return;
             }
             if (!report.errors().isEmpty()) {
                 example = first(example, client);
+            } else if (isLive(report.applied()) && report.state() == DeliveryState.NOT_USED) {
+                notUsing.add(client);
             } else if (isLive(report.applied()) && StateCounts.of(report).notInEffect() > 0) {
                 stateExample = first(stateExample, client);
             }
+        }
+
+        /** A shared property is unused only if no application uses it. */
+        @Nullable
+        Client stateExample() {
+            return stateExample != null || states.inEffect() > 0
+                    ? stateExample
+                    : notUsing.stream().sorted(DeliverySummary.ORDER)
+                            .map(one -> one.with(one.report().with(List.of(),
+                                    PropertyStates.of(one.report().properties()
+                                            .listed().stream().filter(property -> !used.contains(property.name()))
+                                            .toList()))))
+                            .filter(one -> one.report().state() == DeliveryState.NOT_USED).findFirst().orElse(null);
         }
 
         /** Keeps the first in order, so that every member returns the same example. */

@@ -55,10 +55,10 @@ public final class ItemClients {
         long current = new ConfigView(view).getRelease(item).entry().version();
         List<DeliverySummary> others = reports.toldByOthers(view, item);
         List<ConfigSubscriber> own = own(item);
-        Map<ClientName, Client> all = new HashMap<>();
-        own.forEach(one -> all.put(one.all().client(), one.named()));
+        Map<ClientKey, Client> all = new HashMap<>();
+        own.forEach(one -> all.put(one.all().key(), one.named()));
         // A client that switched members is known to both for a while.
-        others.forEach(other -> other.named().forEach(one -> all.merge(one.client(), one,
+        others.forEach(other -> other.named().forEach(one -> all.merge(one.key(), one,
                 (first, second) -> first.reportedAt().isBefore(second.reportedAt()) ? second : first)));
         String text = contains.strip().toLowerCase(Locale.ROOT);
         List<Client> found = all.values().stream()
@@ -71,8 +71,8 @@ public final class ItemClients {
         own.forEach(one -> profiles.add(one.all()));
         profiles.addTold(view, others.stream().flatMap(other -> other.named().stream()).toList());
         return new Named(view.revision().value(), item, current, clients, named,
-                named.stream().map(Client::client).collect(Collectors.toMap(client -> client, profiles::of)),
-                named.stream().map(Client::client).filter(profiles::hasHidden).collect(Collectors.toSet()),
+                named.stream().map(Client::key).collect(Collectors.toMap(client -> client, profiles::of)),
+                named.stream().map(Client::key).filter(profiles::hasHidden).collect(Collectors.toSet()),
                 areAllNamed(others) && found.size() <= limit);
     }
 
@@ -89,9 +89,9 @@ public final class ItemClients {
         for (Client client : clients.named()) {
             String application = client.application();
             if (application != null) {
-                Reader reader = new Reader(application, clients.profiles().getOrDefault(client.client(), List.of()));
+                Reader reader = new Reader(application, clients.profiles().getOrDefault(client.key(), List.of()));
                 counts.merge(reader, 1, Integer::sum);
-                if (clients.withHiddenProfiles().contains(client.client())) {
+                if (clients.withHiddenProfiles().contains(client.key())) {
                     partial.add(reader);
                 }
             }
@@ -185,7 +185,7 @@ public final class ItemClients {
      * @param complete whether these are all matches; other members share only a sample of their clients
      */
     public record Named(long revision, ItemKey item, long version, int clients, List<Client> named,
-            Map<ClientName, List<String>> profiles, Set<ClientName> withHiddenProfiles, boolean complete) {
+            Map<ClientKey, List<String>> profiles, Set<ClientKey> withHiddenProfiles, boolean complete) {
         public Named {
             named = List.copyOf(named);
             profiles = Map.copyOf(profiles);

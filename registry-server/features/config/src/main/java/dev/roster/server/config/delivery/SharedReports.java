@@ -1,5 +1,6 @@
 package dev.roster.server.config.delivery;
 
+import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.store.Command.RevokeLeases;
 import dev.roster.server.store.Key;
@@ -8,6 +9,7 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.Txn;
@@ -40,9 +42,6 @@ public final class SharedReports implements AutoCloseable {
 
     /** Maximum changed items per round, which is one transaction. The rest follow in the next. */
     static final int MAX_ITEMS_OF_A_ROUND = 200;
-
-    /** Maximum items per round that are re-evaluated because they have a gray release. */
-    static final int MAX_WATCHED_OF_A_ROUND = 200;
 
     /** Maximum bytes per round, half the limit of a command; a summary has 150,000 characters at worst. */
     private static final int MAX_BYTES_OF_A_ROUND = 1024 * 1024;
@@ -123,7 +122,9 @@ public final class SharedReports implements AutoCloseable {
                 .filter(one -> one.getValue().rotatedAt() != rotations.applyAsLong(one.getKey())).map(Map.Entry::getKey)
                 .collect(Collectors.toSet()));
         Set<ItemKey> changed = reports.takeChanged(MAX_ITEMS_OF_A_ROUND);
-        changed.addAll(reports.watched(MAX_WATCHED_OF_A_ROUND));
+        // A gray release depends on the health of its clients, which a crashed one does not report.
+        ReadView view = store.view();
+        told.keySet().stream().filter(item -> view.find(GrayMark.of(item)).isPresent()).forEach(changed::add);
         boolean done = false;
         try {
             Map<ItemKey, Encoded> next = next(changed);

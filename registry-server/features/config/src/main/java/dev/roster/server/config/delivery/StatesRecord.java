@@ -23,6 +23,9 @@ final class StatesRecord {
     private static final int VERSION = 1;
     private static final String KEYS = "config/delivery-states/";
 
+    /** In place of the service, which such a client cannot have. */
+    private static final String ONLY_A_READER = "";
+
     private StatesRecord() {}
 
     /** Returns the key that belongs to a summary's key. */
@@ -40,7 +43,8 @@ final class StatesRecord {
         }
         for (Client client : summary.named()) {
             PropertyStates states = client.report().properties();
-            writer.optionalText(client.service()).optionalText(client.instance()).choice(states.worst())
+            writer.optionalText(client.counts() ? client.service() : ONLY_A_READER).optionalText(client.instance())
+                    .choice(states.worst())
                     .number(states.version()).number(states.overriddenVersion()).number(states.total())
                     .count(states.listed().size());
             states.listed().forEach(one -> writer.text(one.name()).choice(one.state()).optionalText(one.detail())
@@ -82,8 +86,8 @@ final class StatesRecord {
             String service = reader.optionalText("service");
             String instance = reader.optionalText("instance");
             ItemReport report = client.report().with(client.report().errors(), properties(reader));
-            clients.add(new Client(client.client(), client.application(), report, client.reportedAt(), service,
-                    instance));
+            clients.add(new Client(client.client(), client.application(), report, client.reportedAt(),
+                    ONLY_A_READER.equals(service) ? null : service, instance, !ONLY_A_READER.equals(service)));
         }
         return new DeliverySummary(summary.clients(), counts, clients);
     }

@@ -18,6 +18,9 @@
  * So every member can serve cluster-wide figures from its own replica, without calling other members. A client that
  * switches members is counted twice until its report to the first one expires.
  *
+ * <p>Every reader of an item may report on it. A report counts toward the verdict on a gray release if its sender has the
+ * role of an application in the item's namespace, or is a registered instance of a service that it may register.
+ *
  * <p>A client's state for an item is the first that one of its properties has: rejected, needs restart, overridden,
  * unknown, loaded, not used, in effect. The first two do not count as applied, and neither does overridden if this
  * version changed the property. A client whose revision is from before the item's last rotation has not applied it

@@ -46,13 +46,13 @@ public final class GrayChanges {
 
     /** Returns the range to watch for the end of any gray release. */
     public static KeyRange ended() {
-        return GrayReleases.GrayKeys.allEnded();
+        return GrayKeys.allEnded();
     }
 
     /** Returns the gray release that a change has ended, empty for any other change. */
     public static Optional<GrayRelease> decodeEnd(KeyEvent event) {
         return event.previous() == null && ended().contains(event.key())
-                ? Optional.ofNullable(read(GrayReleases.GrayKeys.item(event.key()), event.current()))
+                ? Optional.ofNullable(read(GrayKeys.item(event.key()), event.current()))
                 : Optional.empty();
     }
 

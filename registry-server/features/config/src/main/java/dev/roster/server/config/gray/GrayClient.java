@@ -55,6 +55,11 @@ public record GrayClient(@Nullable String instance, @Nullable String address, Ma
         return instance == null ? this : new GrayClient(instance, address, labels, name);
     }
 
+    /** Returns whether it is known only by its address, as the clients of Nacos and Apollo are. These never report. */
+    boolean isForeign() {
+        return instance != null && instance.equals(address);
+    }
+
     /** Returns whether one of the ids is its instance id, or its id in the registry. */
     boolean isAmong(Set<String> ids) {
         if (instance != null && ids.contains(instance)) {

@@ -2,9 +2,11 @@ package dev.roster.server.config.gray;
 
 import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.delivery.Adoption;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.delivery.ItemSubscribers;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent.Kind;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
@@ -15,6 +17,7 @@ import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.WritePriority;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.StoreException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -22,12 +25,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -50,9 +55,6 @@ public final class GrayDriver {
 
     /** How long the health of all instances may take to follow a rotation, or its correction. */
     private static final Duration ROTATION_LAG = Duration.ofMinutes(1);
-
-    /** Maximum groups of gray releases evaluated per round. */
-    private static final int MAX_OF_A_ROUND = 1_000;
 
     private static final int MAX_DETAIL_CHARACTERS = 500;
     private static final String ADDRESS = "(gray release)";
@@ -99,14 +101,15 @@ public final class GrayDriver {
             leadsSince = now;
         }
         boolean settled = !now.isBefore(since.plus(SETTLE));
-        List<List<GrayRelease>> groups = releases.running(MAX_OF_A_ROUND);
+        List<List<GrayRelease>> groups = releases.running();
         List<GrayRelease> all = groups.stream().flatMap(List::stream).toList();
         running = all.size();
-        ReleaseQueue queue = new ReleaseQueue(all, reports, held, now);
+        ReleaseQueue queue = new ReleaseQueue(all, releases, reports, now);
+        List<Operation> holds = new ArrayList<>();
         for (List<GrayRelease> group : groups) {
             GrayRelease release = group.getFirst();
             try {
-                look(group, now, settled && queue.admits(group));
+                look(group, clock.instant(), settled, queue, holds);
             } catch (GrayException | ConfigException | StoreException e) {
                 log.debug("Gray release {} of {} will be evaluated again", release.version(), release.item(), e);
             } catch (RuntimeException e) {
@@ -114,9 +117,8 @@ public final class GrayDriver {
                 log.error("Gray release {} of {} cannot be evaluated", release.version(), release.item(), e);
             }
         }
-        if (groups.size() < MAX_OF_A_ROUND) {
-            held.retain(all);
-        }
+        held.commit(holds);
+        held.retain(all);
     }
 
     /** To be called while this member is not the leader, so that {@link #SETTLE} counts from its next election. */
@@ -125,28 +127,34 @@ public final class GrayDriver {
         running = 0;
     }
 
-    private void look(List<GrayRelease> group, Instant now, boolean mayGoOn) {
+    /** @param holds takes the changes of held steps, which are written together */
+    private void look(List<GrayRelease> group, Instant now, boolean settled, ReleaseQueue queue,
+            List<Operation> holds) {
+        boolean mayGoOn = settled && queue.admits(group);
         boolean due = mayGoOn;
+        Map<GrayRelease, ItemSubscribers> clients = new HashMap<>();
         Set<ItemKey> idle = new HashSet<>();
         Map<ItemKey, String> remarks = new HashMap<>();
         Map<ItemKey, String> failures = new HashMap<>();
         Map<ItemKey, String> pauses = new HashMap<>();
         for (GrayRelease release : group) {
-            Count count = releases.count(release);
+            Trial trial = held.trial(release);
+            clients.put(release, trial.clients());
+            Count count = trial.count();
             rejectedRotation(release, count).ifPresent(rotation -> pauses.put(release.item(),
                     cut("Applications reject the rotation of " + String.join(", ", rotation.references()))));
             suspectRotation(release, count, now).ifPresent(rotation -> pauses.putIfAbsent(release.item(),
                     cut("Applications are unhealthy after the rotation of "
                             + String.join(", ", rotation.references()))));
-            String fault = pauses.containsKey(release.item()) ? null : fault(release, count);
+            String fault = pauses.containsKey(release.item()) ? null : fault(trial);
             GrayJudge.Ruling ruling = fault == null
-                    ? judge.judge(release, held.baked(release))
+                    ? judge.judge(trial)
                     : new GrayJudge.Ruling(fault, true, false, null);
             if (ruling.failure() != null) {
                 failures.put(release.item(), cut(ruling.failure()));
-            } else if (release.plan().automatic() && failures.isEmpty()) {
-                held.update(release, count, now);
             }
+            Optional<Operation> hold = release.plan().automatic() ? held.update(trial, now, settled) : Optional.empty();
+            hold.ifPresent(holds::add);
             if (ruling.idle()) {
                 idle.add(release.item());
             }
@@ -155,7 +163,9 @@ public final class GrayDriver {
                     .map(GrayWarning::message)
                     .or(() -> Optional.ofNullable(ruling.verdict()))
                     .ifPresent(remark -> remarks.put(release.item(), cut(remark)));
-            due &= !ruling.holds() && isDue(release, count, now);
+            // A first trial restarts the bake time, and is not stored yet.
+            due &= release.plan().automatic() && release.status() == Status.RUNNING && !now.isBefore(trial.baked())
+                    && hold.isEmpty() && !trial.holds() && !ruling.holds();
         }
         if (!failures.isEmpty()) {
             act(group.stream().filter(one -> failures.containsKey(one.item())).findFirst().orElseThrow(),
@@ -168,18 +178,14 @@ public final class GrayDriver {
             act(first, Kind.PAUSED, pauses);
             return;
         }
-        List<GrayRelease> widened = mayGoOn ? AudienceChoice.next(group, idle, reports, now) : List.of();
-        if (!widened.isEmpty()) {
+        List<GrayRelease> widened = mayGoOn
+                ? AudienceChoice.next(group, one -> Objects.requireNonNull(clients.get(one)), idle, now)
+                : group;
+        if (!widened.equals(group)) {
             releases.replace(first, widened);
         } else if (due) {
             act(first, first.isAtLastStep() ? Kind.PROMOTED : Kind.ADVANCED, remarks);
         }
-    }
-
-    private boolean isDue(GrayRelease release, Count count, Instant now) {
-        GrayPlan plan = release.plan();
-        return plan.automatic() && release.status() == Status.RUNNING && !now.isBefore(held.baked(release))
-                && !held.lacksClients(release, count);
     }
 
     /** Returns the rotation without whose rejections the errors would be within the limit. A rollback would not end those. */
@@ -216,7 +222,9 @@ public final class GrayDriver {
     }
 
     /** Returns the reason to roll a gray release back, null if there is none. */
-    private @Nullable String fault(GrayRelease release, Count count) {
+    private @Nullable String fault(Trial trial) {
+        GrayRelease release = trial.release();
+        Count count = trial.count();
         GrayPlan plan = release.plan();
         if (exceeds(count.failed(), count.fetched(), plan.maxErrorPercentage())) {
             String example = reports.findFailure(release.item(), release.version()).map(found -> "; " + found)
@@ -224,11 +232,13 @@ public final class GrayDriver {
             return cut(count.failed() + " of " + count.fetched() + " applications that have fetched it report errors,"
                     + " allowed are " + plan.maxErrorPercentage() + " %" + example);
         }
-        if (exceeds(count.unhealthy(), count.clients(), plan.maxUnhealthyPercentage())) {
-            return count.unhealthy() + " of " + count.clients()
-                    + " applications that run with it are not well, by their own word or as the"
-                    + " registry knows,"
-                    + " allowed are " + plan.maxUnhealthyPercentage() + " %";
+        List<Adoption.Client> crashed = trial.crashed();
+        int unreported = (int) crashed.stream().filter(one -> one.report().applied() != release.version()).count();
+        int unhealthy = Math.max(count.unhealthy() + unreported, crashed.size());
+        if (exceeds(unhealthy, count.clients() + unreported, plan.maxUnhealthyPercentage())) {
+            return unhealthy + " of " + (count.clients() + unreported) + " applications that run with it are unhealthy,"
+                    + " allowed are " + plan.maxUnhealthyPercentage() + " %"
+                    + (crashed.isEmpty() ? "" : "; " + crashed.getFirst().id() + " has crashed");
         }
         return null;
     }

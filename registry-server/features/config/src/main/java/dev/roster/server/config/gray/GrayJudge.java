@@ -1,6 +1,5 @@
 package dev.roster.server.config.gray;
 
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Judges a gray release by the requests that its clients serve, which configuration knows nothing of. May block. */
@@ -8,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public interface GrayJudge {
 
     /** Has no objection to any release. */
-    GrayJudge NONE = (_, _) -> new Ruling(null, false, false, null);
+    GrayJudge NONE = _ -> new Ruling(null, false, false, null);
 
     /**
      * What to do with a release.
@@ -20,6 +19,5 @@ public interface GrayJudge {
      */
     record Ruling(@Nullable String failure, boolean holds, boolean idle, @Nullable String verdict) {}
 
-    /** Judges a release whose current step has baked at a given time. */
-    Ruling judge(GrayRelease release, Instant baked);
+    Ruling judge(Trial trial);
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param stepSince when the current bake time began: at the step, or on resumption
  * @param plan its steps and thresholds
  * @param timeline its events, oldest first, at most {@value #MAX_EVENTS}
- * @param audience the clients that it reaches if the default plan has started it; null if its steps select them
+ * @param audience the clients that its percentages reach; null before the first step with one
  */
 public record GrayRelease(ItemKey item, long version, long baseVersion, long number, Status status, String startedBy,
         Instant startedAt, int step, Instant stepSince, GrayPlan plan, List<GrayEvent> timeline,
@@ -72,16 +72,23 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
                 timeline, next);
     }
 
+    /** Returns it with another current step, which bakes from now on. */
+    GrayRelease with(GrayStep other, Instant now) {
+        List<GrayStep> steps = new ArrayList<>(plan.steps);
+        steps.set(step - 1, other);
+        return new GrayRelease(item, version, baseVersion, number, status, startedBy, startedAt, step, now,
+                new GrayPlan(steps, plan.automatic, plan.minClients, plan.maxErrorPercentage,
+                        plan.maxUnhealthyPercentage),
+                timeline, audience);
+    }
+
+    GrayStep currentStep() {
+        return plan.steps().get(step - 1);
+    }
+
     GrayRelease numberedAtLeast(long floor) {
         return new GrayRelease(item, version, baseVersion, Math.max(number, floor), status, startedBy, startedAt, step,
                 stepSince, plan, timeline, audience);
-    }
-
-    /** Returns it with steps that wait until a client has tried the version. */
-    GrayRelease needingClient() {
-        return new GrayRelease(item, version, baseVersion, number, status, startedBy, startedAt, step, stepSince,
-                new GrayPlan(plan.steps, plan.automatic, 1, plan.maxErrorPercentage, plan.maxUnhealthyPercentage),
-                timeline, audience);
     }
 
     /** Returns whether the version is live for the selected clients. */
@@ -96,7 +103,7 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
 
     /** Returns the bake time of the current step. */
     public Duration bake() {
-        return plan.steps().get(step - 1).bake();
+        return currentStep().bake();
     }
 
     public boolean isAtLastStep() {
@@ -105,14 +112,18 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
 
     /** Returns whether any step so far selects a client. Steps are cumulative, so advancing never drops one. */
     boolean reaches(GrayClient client) {
-        if (audience != null) {
-            String instance = client.instance();
-            return isActive() && instance != null
-                    && (audience.includes(instance) || client.isAmong(audience.clients()));
+        if (!isActive() || isQueued() || client.equals(GrayClient.UNKNOWN)) {
+            return false;
         }
-        String salt = item + "/" + version;
-        return isActive() && !client.equals(GrayClient.UNKNOWN)
-                && plan.steps().subList(0, step).stream().anyMatch(one -> one.adds(client, salt));
+        String instance = client.instance();
+        if (audience != null && instance != null
+                && (audience.includes(instance) || client.isAmong(audience.clients()))) {
+            return true;
+        }
+        return plan.steps().subList(0, step).stream()
+                .anyMatch(one -> (audience != null && one.isShareOfAll() && one.share() < 100 && !client.isForeign())
+                        ? client.isAmong(one.instances())
+                        : one.adds(client, group()));
     }
 
     /** Returns whether the timeline has room for another pause. */
@@ -188,14 +199,6 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
             }
             checkPercentage("maxErrorPercentage", maxErrorPercentage);
             checkPercentage("maxUnhealthyPercentage", maxUnhealthyPercentage);
-        }
-
-        /**
-         * Returns whether enough clients have tried the version for an automatic step. Silence meets a minimum of 0,
-         * since foreign clients never report. Reports that all say "not tried" do not.
-         */
-        boolean isMetBy(Count count) {
-            return count.tried() >= Math.max(minClients, Math.min(count.states().untried(), 1));
         }
 
         private static void checkPercentage(String field, int percentage) {

@@ -10,7 +10,6 @@ import dev.roster.server.config.Emergency;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
-import dev.roster.server.config.ItemName;
 import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
@@ -20,6 +19,7 @@ import dev.roster.server.config.changeset.ChangeSetException;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.delivery.Adoption.Count;
+import dev.roster.server.config.delivery.ClientReport;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.delivery.StateCounts;
 import dev.roster.server.config.gray.GrayException.GrayReleaseMismatchException;
@@ -33,8 +33,6 @@ import dev.roster.server.config.reference.Rotation;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.Key;
-import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Numbers;
 import dev.roster.server.store.Operation;
@@ -45,15 +43,18 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,8 @@ public final class GrayReleases {
 
     /** Limit (Configuration): Finished gray releases kept for an item. */
     public static final int KEPT = 20;
+
+    private static final Duration SOONEST_REPORT = Duration.ofSeconds(1);
 
     private final Store store;
     private final ConfigReleases releases;
@@ -126,13 +129,19 @@ public final class GrayReleases {
     }
 
     /** Returns the operations that start a gray release, and replaces an earlier attempt's result in {@code made}. */
-    private static List<Operation> begin(ReadView view, ItemKey item, ReleaseEntry staged, GrayPlan plan,
+    private List<Operation> begin(ReadView view, ItemKey item, ReleaseEntry staged, GrayPlan plan,
             List<GrayRelease> made) {
-        GrayRelease release = GrayRelease.started(item, staged, new ConfigView(view).getRelease(item).entry().version(),
-                plan, null);
+        GrayRelease release = withClients(List.of(GrayRelease.started(item, staged,
+                new ConfigView(view).getRelease(item).entry().version(), plan, null))).getFirst();
         made.clear();
         made.add(release);
         return List.of(new PutKey(GrayMark.of(item), GrayRecord.write(release)));
+    }
+
+    /** Returns a group whose step is just beginning, with the clients of that step. */
+    private List<GrayRelease> withClients(List<GrayRelease> group) {
+        return AudienceChoice.next(group, one -> reports.subscribers(one.item()), Set.of(),
+                group.getFirst().stepSince());
     }
 
     /**
@@ -273,14 +282,33 @@ public final class GrayReleases {
         return new HeldSteps(store, reports);
     }
 
-    /** Returns the current application counts for a gray release's version. */
-    public Count count(GrayRelease release) {
-        return reports.count(release.item(), release.version());
+    /** Returns what the reports of its clients show about a release now. Checks no access. */
+    public Trial trial(GrayRelease release) {
+        return heldSteps().trial(release);
     }
 
-    /** Returns the clients that a gray release can select from. */
-    public DeliveryReports.Subscribers subscribers(GrayRelease release) {
-        return reports.subscribers(release.item());
+    /** Returns when the bake time of a release's current step began. */
+    public Instant bakingSince(GrayRelease release) {
+        return heldSteps().bakingSince(release);
+    }
+
+    /** Returns whether the default plan has started a release that is active. */
+    public boolean isByDefaultPlan(GrayRelease release) {
+        return new ConfigView(store.view()).isRollingOut(release.item());
+    }
+
+    /** Returns how soon a client should repeat its report, since a step advances only on one from after its bake time. */
+    public Duration nextReport(ClientReport report) {
+        ReadView view = store.view();
+        Instant now = clock.instant();
+        return report.items().stream()
+                .flatMap(one -> GrayView.active(view, new ItemKey(report.namespace(), one.item()))
+                        .filter(release -> release.version() == one.applied() && release.plan().automatic()).stream())
+                .map(release -> Duration.between(now, bakingSince(release).plus(release.bake())))
+                // A step that is held for long needs no haste.
+                .map(left -> left.isNegative() ? left.negated().dividedBy(4) : left)
+                .map(wait -> Collections.max(List.of(wait, SOONEST_REPORT)))
+                .reduce(DeliveryReports.LIFETIME.dividedBy(3), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /**
@@ -353,13 +381,11 @@ public final class GrayReleases {
     }
 
     /** Returns the active gray releases from the local replica, in whole groups, the oldest first. */
-    List<List<GrayRelease>> running(int maxGroups) {
+    List<List<GrayRelease>> running() {
         Map<String, List<GrayRelease>> groups = new LinkedHashMap<>();
         store.view().scan(GrayMark.all(), stored -> {
             GrayRelease release = GrayRecord.read(GrayMark.item(stored.key()), stored);
-            if (groups.size() < maxGroups || groups.containsKey(release.group())) {
-                groups.computeIfAbsent(release.group(), _ -> new ArrayList<>()).add(release);
-            }
+            groups.computeIfAbsent(release.group(), _ -> new ArrayList<>()).add(release);
             return true;
         });
         return groups.values().stream().sorted(Comparator.comparing(group -> group.getFirst().startedAt())).toList();
@@ -415,7 +441,7 @@ public final class GrayReleases {
     /** Under a default plan, the version keeps the comment that it was published with, such as its commit. */
     private static ItemChange promotion(ReadView view, GrayRelease release, @Nullable String comment) {
         return new ItemChange.Promote(release.item(), release.baseVersion(), release.version(),
-                comment != null || release.audience() == null
+                comment != null || !new ConfigView(view).isRollingOut(release.item())
                         ? comment
                         : new ConfigView(view).getRelease(release.item(), release.version()).entry().comment());
     }
@@ -432,13 +458,14 @@ public final class GrayReleases {
         check(release, kind);
         int step = kind == Kind.ADVANCED ? release.step() + 1 : release.step();
         Instant now = clock.instant();
-        return Stream.concat(Stream.of(release), others(view, release).stream()).map(one -> {
-            Count stored = count(one).with(StateCounts.NONE);
+        List<GrayRelease> group = Stream.concat(Stream.of(release), others(view, release).stream()).map(one -> {
+            Count stored = reports.count(one.item(), one.version()).with(StateCounts.NONE);
             String detail = details.get(one.item());
             return one.after(kind == Kind.ROLLED_BACK && detail == null
                     ? new GrayEvent(now, author, Kind.ABORTED, step, "Another item of the same change failed", stored)
                     : new GrayEvent(now, author, kind, step, detail, stored));
         }).toList();
+        return kind == Kind.ADVANCED ? withClients(group) : group;
     }
 
     private static void check(GrayRelease release, Kind kind) {
@@ -492,33 +519,5 @@ public final class GrayReleases {
     private static Optional<GrayRelease> find(ReadView view, ItemKey item, long version) {
         return GrayView.active(view, item).filter(release -> release.version() == version)
                 .or(() -> view.find(GrayKeys.ended(item, version)).map(stored -> GrayRecord.read(item, stored)));
-    }
-
-    /** The store keys of ended gray releases; see the package documentation. */
-    static final class GrayKeys {
-        private static final String ENDED = "config/gray-ended/";
-
-        private GrayKeys() {}
-
-        static Key ended(ItemKey item, long version) {
-            return Key.of(ENDED + item + '/' + HexFormat.of().toHexDigits(version));
-        }
-
-        static ItemKey item(Key ended) {
-            String[] parts = ended.utf8().substring(ENDED.length()).split("/", -1);
-            return new ItemKey(new NamespaceName(parts[0]), new ItemName(parts[1]));
-        }
-
-        static KeyRange allEnded() {
-            return KeyRange.prefix(ENDED);
-        }
-
-        static KeyRange allEnded(NamespaceName namespace) {
-            return KeyRange.prefix(ENDED + namespace + '/');
-        }
-
-        static KeyRange allEnded(ItemKey item) {
-            return KeyRange.prefix(ENDED + item + '/');
-        }
     }
 }

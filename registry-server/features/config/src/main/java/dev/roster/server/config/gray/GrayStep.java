@@ -93,7 +93,19 @@ public record GrayStep(Set<String> instances, List<String> addresses, Map<String
                 && (share() == ALL || (instance != null && Bucket.of(salt, instance) < share()));
     }
 
-    private int share() {
+    /** Returns whether it takes a percentage of all clients, which an {@link Audience} then chooses. */
+    boolean isShareOfAll() {
+        return share() > 0 && addresses.isEmpty() && labels.isEmpty();
+    }
+
+    /** Returns it with twice the percentage of the clients that match, whose labels and addresses no report has. */
+    GrayStep doubled() {
+        return share() == 0 || share() == ALL
+                ? this
+                : new GrayStep(instances, addresses, labels, Math.min(ALL, 2 * share()), bake);
+    }
+
+    int share() {
         if (percentage != null) {
             return percentage;
         }

@@ -41,7 +41,7 @@ public final class GrayView {
     /** Returns {@link ConfigView#changeRevisions}, and those at which gray releases of the item last moved or ended. */
     public LongStream changeRevisions(ItemKey item) {
         Stream<KeyValue> grays = Stream.concat(view.find(GrayMark.of(item)).stream(),
-                view.read(GrayReleases.GrayKeys.allEnded(item), Integer.MAX_VALUE).keys().stream());
+                view.read(GrayKeys.allEnded(item), Integer.MAX_VALUE).keys().stream());
         return LongStream.concat(config.changeRevisions(item), grays.mapToLong(stored -> stored.modified().value()));
     }
 

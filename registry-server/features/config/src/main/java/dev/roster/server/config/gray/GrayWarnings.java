@@ -4,7 +4,6 @@ import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ItemClients;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,32 +11,29 @@ import java.util.Set;
 
 /** Finds the warnings of a gray release. They are computed for each request and never stored. Thread-safe. */
 public final class GrayWarnings {
-    private final HeldSteps held;
+
     private final ItemClients clients;
     private final RegisteredIds registry;
 
-    public GrayWarnings(GrayReleases releases, ItemClients clients, RegisteredIds registry) {
-        this.held = releases.heldSteps();
+    public GrayWarnings(ItemClients clients, RegisteredIds registry) {
+
         this.clients = clients;
         this.registry = registry;
     }
 
-    /** Returns the warnings of a release with its current counts; none once it has ended. */
-    public List<GrayWarning> of(Caller caller, GrayRelease release, Count count) {
+    /** Returns the warnings of a release; none once it has ended. */
+    public List<GrayWarning> of(Caller caller, Trial trial) {
+        GrayRelease release = trial.release();
+        Count count = trial.count();
         caller.require(Role.READER, release.item().place());
         if (!release.isActive()) {
             return List.of();
         }
         List<GrayWarning> warnings = new ArrayList<>(missingInstances(caller, release));
-        boolean blocking = release.plan().automatic() && held.lacksClients(release, count);
+        boolean blocking = release.plan().automatic() && trial.evidence() == Trial.Evidence.MISSING;
         GrayWarning.unreached(release, count, blocking).ifPresent(warnings::add);
         GrayWarning.untried(release, count, blocking).ifPresent(warnings::add);
         return warnings;
-    }
-
-    /** Returns when the bake time of the current step began, which is later if it had to wait for a trial. */
-    public Instant bakingSince(GrayRelease release) {
-        return held.bakingSince(release);
     }
 
     private List<GrayWarning> missingInstances(Caller caller, GrayRelease release) {

@@ -1,7 +1,10 @@
 package dev.roster.server.config.gray;
 
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.delivery.ItemSubscribers;
+import dev.roster.server.config.gray.Trial.Evidence;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -18,11 +21,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the steps that were held because their clients had not tried the version. Silence no longer advances such
- * a step, since its client may have crashed on the new value, and its bake time counts from the trial. Thread-safe;
+ * Remembers the steps that have clients which can report, and since when those run with the version. Silence never advances
+ * such a step, since the new value may have stopped its clients, and its bake time counts from the trial. Thread-safe;
  * writes block on the store.
  *
  * <p>The keys are {@code config/held-steps/<namespace>/<item>/<version>/<step>}. They
@@ -44,35 +48,59 @@ final class HeldSteps {
         this.store = store;
     }
 
-    /** Returns whether too few clients have tried the version for an automatic step. */
-    boolean lacksClients(GrayRelease release, Count count) {
-        if (release.audience() != null && count.states().untriedByOverride() > 0
-                && count.states().untriedByRestart() == 0
+    Trial trial(GrayRelease release) {
+        ItemSubscribers clients = reports.subscribers(release.item());
+        Optional<Hold> hold = find(release);
+        Instant since = bakingSince(release, hold);
+        return new Trial(release, clients, evidence(release, clients, hold.isPresent(), since.plus(release.bake())),
+                since);
+    }
+
+    private Evidence evidence(GrayRelease release, ItemSubscribers clients, boolean hadClients, Instant baked) {
+        long version = release.version();
+        Count count = clients.of(version);
+        int needed = Math.max(release.plan().minClients(), hadClients || clients.canReport() ? 1 : 0);
+        if (needed == 0) {
+            return Evidence.IMPOSSIBLE;
+        }
+        if (count.states().untriedByOverride() > 0 && count.states().untriedByRestart() == 0
+                && new ConfigView(store.view()).isRollingOut(release.item())
                 && new Overrides(reports, release).holdForAllClients()) {
             // Editing a default that a profile overrides is an everyday change, which no client could ever try.
-            return false;
+            return Evidence.CONFIRMED;
         }
-        return !release.plan().isMetBy(count) || (count.tried() == 0 && find(release).isPresent());
+        if (count.tried() < needed || Trial.awaitsRestart(clients, version)) {
+            return Evidence.MISSING;
+        }
+        return clients.alive().stream()
+                .anyMatch(one -> one.report().hasTried(version) && !one.reportedAt().isBefore(baked))
+                        ? Evidence.CONFIRMED
+                        : Evidence.PENDING;
     }
 
     /** Returns when the bake time of the current step began. */
     Instant bakingSince(GrayRelease release) {
-        return find(release).map(Hold::triedSince).filter(release.stepSince()::isBefore).orElse(release.stepSince());
+        return bakingSince(release, find(release));
     }
 
-    /** Returns when the bake time of the current step ends. */
-    Instant baked(GrayRelease release) {
-        return bakingSince(release).plus(release.bake());
+    private static Instant bakingSince(GrayRelease release, Optional<Hold> hold) {
+        return hold.map(Hold::triedSince).filter(release.stepSince()::isBefore).orElse(release.stepSince());
     }
 
-    /** Records that the current step is held, or that enough clients have now tried its version. */
-    void update(GrayRelease release, Count count, Instant now) {
-        Hold hold = find(release).orElse(null);
-        boolean lacksClients = lacksClients(release, count);
-        if (hold == null ? lacksClients && count.states().untried() > 0 : lacksClients != (hold.triedSince == null)) {
-            commit(List.of(new PutKey(key(release),
-                    new ValueWriter(VERSION).optionalInstant(lacksClients ? null : now).toValue())));
-        }
+    /**
+     * Returns the operation that records a change of the evidence, if there is one.
+     *
+     * @param settled false while reports may be missing only because their member has stopped
+     */
+    Optional<Operation> update(Trial trial, Instant now, boolean settled) {
+        Hold hold = find(trial.release()).orElse(null);
+        boolean missing = trial.evidence() == Evidence.MISSING;
+        boolean changed = hold == null || (hold.triedSince == null ? !missing : missing && settled);
+        Instant triedSince = hold == null ? trial.release().stepSince() : now;
+        return changed && trial.evidence() != Evidence.IMPOSSIBLE
+                ? Optional.of(new PutKey(key(trial.release()),
+                        new ValueWriter(VERSION).optionalInstant(missing ? null : triedSince).toValue()))
+                : Optional.empty();
     }
 
     /** Deletes the records of all steps but the current ones of these releases, some at a time. */
@@ -81,9 +109,7 @@ final class HeldSteps {
         List<Operation> deletions = store.view().read(KeyRange.prefix(KEYS), current.size() + MAX_DELETIONS).keys()
                 .stream().map(KeyValue::key).filter(key -> !current.contains(key)).limit(MAX_DELETIONS)
                 .<Operation>map(DeleteKeys::new).toList();
-        if (!deletions.isEmpty()) {
-            commit(deletions);
-        }
+        commit(deletions);
     }
 
     private Optional<Hold> find(GrayRelease release) {
@@ -91,8 +117,9 @@ final class HeldSteps {
                 .map(found -> new Hold(new ValueReader(found.value(), VERSION).optionalInstant("triedSince")));
     }
 
-    private void commit(List<Operation> operations) {
-        Outcome.await(store.commit(new Txn(List.of(), operations, List.of())));
+    void commit(List<Operation> operations) {
+        operations.stream().gather(Gatherers.windowFixed(Txn.MAX_OPERATIONS))
+                .forEach(some -> Outcome.await(store.commit(new Txn(List.of(), some, List.of()))));
     }
 
     private static Key key(GrayRelease release) {

@@ -3,7 +3,7 @@ package dev.roster.server.config.gray;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.delivery.Adoption;
-import dev.roster.server.config.delivery.ClientName;
+import dev.roster.server.config.delivery.ClientKey;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.delivery.DeliveryState;
 import dev.roster.server.config.delivery.PropertyStates;
@@ -22,22 +22,22 @@ record Overrides(DeliveryReports reports, GrayRelease release) {
 
     /** Returns whether the item's other clients override them too: by their own report, or by importing the same item. */
     boolean holdForAllClients() {
-        List<Adoption.Client> clients = reports.subscribers(release.item()).healthy();
+        List<Adoption.Client> clients = reports.subscribers(release.item()).serving();
         List<PropertyStates.Property> changed = clients.stream().flatMap(Overrides::overridden)
                 .filter(one -> one.version() == release.version()).distinct().toList();
         return !changed.isEmpty() && changed.stream().allMatch(property -> {
-            Set<ClientName> importing = importersOfOverrider(property);
-            return clients.stream().allMatch(client -> importing.contains(client.client())
+            Set<ClientKey> importing = importersOfOverrider(property);
+            return clients.stream().allMatch(client -> importing.contains(client.key())
                     || overridden(client).anyMatch(one -> one.name().equals(property.name())));
         });
     }
 
-    private Set<ClientName> importersOfOverrider(PropertyStates.Property property) {
+    private Set<ClientKey> importersOfOverrider(PropertyStates.Property property) {
         Matcher item = BY_ITEM.matcher(Objects.requireNonNullElse(property.detail(), ""));
         return item.matches() && ItemName.isValid(item.group(1))
-                ? reports.subscribers(new ItemKey(release.item().namespace(), new ItemName(item.group(1)))).healthy()
+                ? reports.subscribers(new ItemKey(release.item().namespace(), new ItemName(item.group(1)))).serving()
                         .stream()
-                        .map(Adoption.Client::client).collect(Collectors.toSet())
+                        .map(Adoption.Client::key).collect(Collectors.toSet())
                 : Set.of();
     }
 

@@ -20,11 +20,12 @@ final class ReleaseQueue {
     private final DeliveryReports reports;
     private final Set<String> busy = new HashSet<>();
 
-    ReleaseQueue(List<GrayRelease> all, DeliveryReports reports, HeldSteps held, Instant now) {
+    ReleaseQueue(List<GrayRelease> all, GrayReleases releases, DeliveryReports reports, Instant now) {
         this.reports = reports;
         if (all.stream().anyMatch(GrayRelease::isQueued)) {
-            busy.addAll(applications(all.stream().filter(one -> one.audience() != null && !one.isQueued()
-                    && one.status() == GrayRelease.Status.RUNNING && now.isBefore(held.baked(one).plus(PATIENCE)))
+            busy.addAll(applications(all.stream().filter(one -> releases.isByDefaultPlan(one) && !one.isQueued()
+                    && one.status() == GrayRelease.Status.RUNNING
+                    && now.isBefore(releases.bakingSince(one).plus(one.bake()).plus(PATIENCE)))
                     .toList()));
         }
     }
@@ -42,7 +43,7 @@ final class ReleaseQueue {
     }
 
     private Set<String> applications(List<GrayRelease> releases) {
-        return releases.stream().flatMap(release -> reports.subscribers(release.item()).healthy().stream()
+        return releases.stream().flatMap(release -> reports.subscribers(release.item()).serving().stream()
                 .map(client -> release.item().namespace() + "/" + client.application())).collect(Collectors.toSet());
     }
 }

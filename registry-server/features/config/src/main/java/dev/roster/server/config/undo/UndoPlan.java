@@ -1,5 +1,6 @@
 package dev.roster.server.config.undo;
 
+import dev.roster.server.config.BadVersions;
 import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
@@ -20,12 +21,17 @@ import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The changes that undo something, at one revision. Not thread-safe. */
@@ -38,6 +44,7 @@ final class UndoPlan {
     /** When the oldest of the states that come back ended. */
     Instant reach = Instant.MAX;
 
+    private final Map<ItemKey, Long> reverted = new HashMap<>();
     private final ConfigView items;
     private final Caller caller;
     private final WriteRules.Judge judge;
@@ -89,6 +96,7 @@ final class UndoPlan {
                 undo.conflict(Reason.HISTORY_PRUNED);
             } else if (published != null) {
                 earliest = before.release();
+                reverted.putIfAbsent(item, published.version());
                 undo.revert(Text.of(earliest), Text.of(items.findVersion(item, published.version()).orElse(null)));
                 reach = published.publishedAt().isBefore(reach) ? published.publishedAt() : reach;
             } else if (items.grayVersion(item).equals(OptionalLong.of(version))) {
@@ -99,6 +107,14 @@ final class UndoPlan {
             }
         }
         end(item, undo, history, earliest, staged);
+    }
+
+    /** Returns the operations that mark the versions which a merge undoes. The history shows a rollback by itself. */
+    List<Operation> marks(ReadView view) {
+        return changes.stream().filter(ItemChange.Repair.class::isInstance).map(ItemChange::item)
+                .flatMap(item -> Stream.ofNullable(reverted.get(item))
+                        .flatMap(version -> BadVersions.mark(view, item, version, BadVersions.Reason.UNDONE).stream()))
+                .toList();
     }
 
     private ItemUndo begin(ItemKey item) {

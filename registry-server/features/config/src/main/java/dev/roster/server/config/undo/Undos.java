@@ -196,7 +196,7 @@ public final class Undos {
         if (emergency != null) {
             emergency.requireRecent(plan.reach, clock.instant());
         }
-        ChangePlan changes = new ChangePlan(caller, plan.changes, List.of(), _ -> List.of(),
+        ChangePlan changes = new ChangePlan(caller, plan.changes, List.of(), _ -> plan.marks(view),
                 ChangePlan.Size.PARTS)
                 .reviewedAfterwards(emergency);
         List<Release> made = options.preview()
@@ -224,9 +224,7 @@ public final class Undos {
     }
 
     private static List<ItemDifference> differences(ReadView before, List<Release> versions, boolean immediate) {
-        ConfigView items = new ConfigView(before);
-        return versions.stream()
-                .map(next -> ItemDifference.of(items.findRelease(next.item()).orElse(null), next, immediate)).toList();
+        return versions.stream().map(next -> ItemDifference.of(before, next, immediate)).toList();
     }
 
     private static String named(List<ItemUndo.Note> conflicts) {

@@ -17,7 +17,6 @@ import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
-import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -208,10 +207,17 @@ class DeliveryReportsTest {
     }
 
     @Test
-    void needsTheRoleOfAnApplication() {
-        assertThatThrownBy(() -> reports.add(Callers.of(Role.READER), new ClientReport(NamespaceName.DEFAULT,
-                new ClientName("a"), null, true, List.of(item(1, 1, NO_ERRORS)))))
-                .isInstanceOf(ForbiddenException.class);
+    void twoApplicationsMayNameTheirInstancesAlikeAndAReaderReplacesNeither() {
+        for (String application : List.of("orders", "billing")) {
+            reports.add(APPLICATION,
+                    new ClientReport(NamespaceName.DEFAULT, new ClientName("node-1"), application, true,
+                            List.of(item(1, 0, List.of(new BindingError("size", "expected int"))))));
+        }
+        reports.add(Callers.of(Role.READER), new ClientReport(NamespaceName.DEFAULT, new ClientName("node-1"), "orders",
+                true, List.of(item(1, 1, NO_ERRORS))));
+
+        assertThat(reports.count(ORDERS, 1)).extracting(Adoption.Count::fetched, Adoption.Count::failed)
+                .containsExactly(3, 2);
     }
 
     @Test

@@ -54,7 +54,10 @@ class PropertyStatesTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final Set<String> down = new HashSet<>();
     private final DeliveryReports one = new DeliveryReports(local.store, "one",
-            (_, service, instance) -> !down.contains(service + "/" + instance), local.clock, meters);
+            (_, service, instance, _) -> new ClientHealth.Standing(
+                    down.contains(service + "/" + instance) ? ClientHealth.State.UNHEALTHY : ClientHealth.State.SERVING,
+                    Instant.EPOCH),
+            local.clock, meters);
     private final SharedReports shared = new SharedReports(local.store, one, "one", new Random(7), () -> false, meters);
     private final DeliveryReports two = new DeliveryReports(local.store, "two", local.clock, new SimpleMeterRegistry());
 
@@ -195,7 +198,7 @@ class PropertyStatesTest {
                 List.of(new Count(2, 1, 0, 1, 0, 0, new StateCounts(1, 2, 3, 4, 5, 6, 7, 8))),
                 List.of(new Client(new ClientName("a"), null, new ItemReport(ORDERS.name(), 2, 2, List.of(),
                         PropertyStates.of(List.of(new Property("p", NEEDS_RESTART, "b", 2)))), Instant.EPOCH, "s",
-                        "i")));
+                        "i", true)));
         String state = "0d4e454544535f52455354415254";
 
         assertThat(HexFormat.of().formatHex(StatesRecord.write(summary).toBytes()))

@@ -60,7 +60,11 @@ class SharedReportsTest {
 
         Member(String name, boolean alone) {
             reports = new DeliveryReports(local.store, name,
-                    (namespace, application, client) -> !down.contains(namespace + "/" + application + "/" + client),
+                    (namespace, application, client, _) -> new ClientHealth.Standing(
+                            down.contains(namespace + "/" + application + "/" + client)
+                                    ? ClientHealth.State.UNHEALTHY
+                                    : ClientHealth.State.SERVING,
+                            Instant.EPOCH),
                     local.clock, meters);
             shared = new SharedReports(local.store, reports, name, new Random(7), () -> alone, meters);
         }
@@ -100,8 +104,8 @@ class SharedReportsTest {
 
         for (Member member : List.of(one, two)) {
             assertThat(new ItemClients(local.store, member.reports).list(APPLICATION, ORDERS, "", null, 10).profiles())
-                    .containsEntry(new ClientName("a"), List.of("cloud", "eu"))
-                    .containsEntry(new ClientName("b"), List.of());
+                    .containsEntry(new ClientKey("orders", new ClientName("a")), List.of("cloud", "eu"))
+                    .containsEntry(new ClientKey("orders", new ClientName("b")), List.of());
         }
     }
 

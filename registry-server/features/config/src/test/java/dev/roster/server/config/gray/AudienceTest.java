@@ -69,7 +69,7 @@ class AudienceTest {
 
     private static List<Adoption.Client> selected(int share, Stream<Adoption.Client> clients) {
         List<Adoption.Client> all = clients.toList();
-        Audience audience = NOBODY.widened(1, share, List.of(new Audience.Candidates(all, false, false)));
+        Audience audience = NOBODY.widened(1, share, List.of(new Audience.Candidates(all, Set.of(), false, false)));
         return all.stream().filter(one -> audience.includes(one.client().value())).toList();
     }
 }

@@ -29,6 +29,7 @@ import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.changeset.ChangeSetReviews;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.check.ItemSchemas;
+import dev.roster.server.config.delivery.ClientHealth;
 import dev.roster.server.config.delivery.ClientName;
 import dev.roster.server.config.delivery.ClientReport;
 import dev.roster.server.config.delivery.ClientReport.BindingError;
@@ -77,7 +78,11 @@ class GrayReleasesTest {
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters);
     private final Set<String> down = new HashSet<>();
     private final DeliveryReports reports = new DeliveryReports(local.store, "a",
-            (namespace, application, client) -> !down.contains(namespace + "/" + application + "/" + client),
+            (namespace, application, client, _) -> new ClientHealth.Standing(
+                    down.contains(namespace + "/" + application + "/" + client)
+                            ? ClientHealth.State.UNHEALTHY
+                            : ClientHealth.State.SERVING,
+                    Instant.EPOCH),
             local.clock, meters);
     private final GrayReleases grays = new GrayReleases(local.store, releases,
             new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
@@ -211,6 +216,10 @@ class GrayReleasesTest {
         round(BAKE);
         assertThat(grays.get(READER, ORDERS, 2).step()).isEqualTo(1);
 
+        report("orders-1", 2, 2, true);
+        driver.round();
+        round(BAKE);
+        assertThat(grays.get(READER, ORDERS, 2).step()).as("its report is from before the bake time").isOne();
         report("orders-1", 2, 2, true);
         driver.round();
 

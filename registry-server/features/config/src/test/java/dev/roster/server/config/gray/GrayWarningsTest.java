@@ -31,6 +31,7 @@ import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +56,10 @@ class GrayWarningsTest {
             new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
     private final GrayDriver driver = new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(),
             meters);
-    private final GrayWarnings warnings = new GrayWarnings(grays, new ItemClients(local.store, reports),
+    private final GrayWarnings warnings = new GrayWarnings(new ItemClients(local.store, reports),
             (_, _, _) -> Set.of("registered:80"));
+
+    private final Map<String, Runnable> latest = new HashMap<>();
 
     @BeforeEach
     void publish() {
@@ -128,8 +131,8 @@ class GrayWarningsTest {
         report(reports, "a", 2, new Property("port", DeliveryState.NEEDS_RESTART, null, 1),
                 new Property("size", DeliveryState.IN_EFFECT, null, 2));
         assertThat(warnings()).isEmpty();
-        assertThat(grays.count(release()).applied()).isZero();
-        assertThat(grays.count(release()).states().needsRestart()).isOne();
+        assertThat(grays.trial(release()).count().applied()).isZero();
+        assertThat(grays.trial(release()).count().states().needsRestart()).isOne();
 
         bake();
 
@@ -209,8 +212,11 @@ class GrayWarningsTest {
         return new GrayStep(Set.of(instances), List.of(), Map.of(), null, BAKE);
     }
 
+    /** The clients repeat their reports at its end. */
     private void bake() {
+        driver.round();
         local.clock.advance(BAKE);
+        latest.values().forEach(Runnable::run);
         driver.round();
     }
 
@@ -219,10 +225,10 @@ class GrayWarningsTest {
     }
 
     private List<GrayWarning> warnings() {
-        return warnings.of(EDITOR, release(), grays.count(release()));
+        return warnings.of(EDITOR, grays.trial(release()));
     }
 
-    private static void report(DeliveryReports member, String host, long version, DeliveryState state) {
+    private void report(DeliveryReports member, String host, long version, DeliveryState state) {
         report(member, host, version, new Property("size", state, null, version));
     }
 
@@ -230,10 +236,13 @@ class GrayWarningsTest {
         return local.store.view().read(KeyRange.prefix("config/held-steps/"), 10).keys();
     }
 
-    private static void report(DeliveryReports member, String host, long version, Property... properties) {
-        member.add(EDITOR, new ClientReport(NamespaceName.DEFAULT, new ClientName("orders:" + host), "orders", true,
-                List.of(new ItemReport(ORDERS.name(), version, version, List.of(),
-                        PropertyStates.of(List.of(properties)))),
-                "orders", host + ":80"));
+    private void report(DeliveryReports member, String host, long version, Property... properties) {
+        latest.put(host,
+                () -> member.add(EDITOR,
+                        new ClientReport(NamespaceName.DEFAULT, new ClientName("orders:" + host), "orders", true,
+                                List.of(new ItemReport(ORDERS.name(), version, version, List.of(),
+                                        PropertyStates.of(List.of(properties)))),
+                                "orders", host + ":80")));
+        latest.get(host).run();
     }
 }

@@ -68,7 +68,7 @@ class GrayRotationTest extends ReferenceFixture {
     void requestsThatFailOnlyWithItsVersionStillRollItBack() {
         reject("a", 2, beforeRotation);
 
-        assertThat(drive((_, _) -> new GrayJudge.Ruling("Requests fail", true, false, null)).timeline().getLast())
+        assertThat(drive(_ -> new GrayJudge.Ruling("Requests fail", true, false, null)).timeline().getLast())
                 .extracting(GrayRelease.GrayEvent::kind, GrayRelease.GrayEvent::detail)
                 .containsExactly(GrayRelease.GrayEvent.Kind.ROLLED_BACK, "Requests fail");
     }

@@ -106,7 +106,7 @@ class ReferenceRestoreTest extends ReferenceFixture {
             remote.failure = _ -> Cause.SEALED;
             poll();
             new NamespaceRules(local.store).set(ADMIN, HERE, 0,
-                    new RolloutPolicy(false, 0, false, false, Duration.ofMinutes(1), PLAN, null, 0));
+                    new RolloutPolicy(false, 0, false, false, Duration.ofMinutes(1), PLAN, null, null, 0));
             Files.write(Path.of("src/test/resources" + SAMPLE), backup());
         }
         Path sample = Path.of("src/test/resources" + SAMPLE);

@@ -1,4 +1,4 @@
-package dev.roster.server.config.undo;
+package dev.roster.server.config;
 
 import dev.roster.server.config.Release;
 import dev.roster.server.config.edit.PropertyEditException;
