@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Sums up calls and reports them: every second while a called service has a canary, otherwise every ten. A report that
+ * Sums up calls and reports them: every second while calls fail or a called service has a canary, otherwise every ten. A report that
  * fails is dropped, because a late or repeated one would count for the wrong step. Thread-safe.
  */
 final class CallReporter {
@@ -33,6 +33,7 @@ final class CallReporter {
     private final Predicate<String> hasCanary;
     private final Consumer<CallReportRequest> server;
 
+    private volatile boolean failed;
     private int ticks;
     private int pausedTicks;
     private int ticksUntilWithoutInstance;
@@ -64,6 +65,9 @@ final class CallReporter {
             counts.clientErrors += status / 100 == 4 ? 1 : 0;
             return counts;
         });
+        if (status >= 500) {
+            failed = true;
+        }
     }
 
     /** Counts a call for which no instance could be chosen. */
@@ -75,7 +79,8 @@ final class CallReporter {
 
     /** Call once a second, from one thread. */
     void tick() {
-        boolean urgent = pending.keySet().stream().map(Version::service).anyMatch(hasCanary);
+        boolean urgent = failed || pending.keySet().stream().map(Version::service).anyMatch(hasCanary);
+        failed = false;
         ticks++;
         if (pausedTicks > 0) {
             pausedTicks--;
@@ -98,7 +103,7 @@ final class CallReporter {
         Map<String, Integer> counts = new HashMap<>();
         withoutInstance.keySet().stream().distinct().limit(CallReportRequest.MAX_ENTRIES).toList()
                 .forEach(service -> counts.put(service, Objects.requireNonNull(withoutInstance.remove(service))));
-        ticksUntilWithoutInstance = TICKS_PER_REPORT;
+        ticksUntilWithoutInstance = 1;
         try {
             server.accept(new CallReportRequest(List.of(), counts));
         } catch (RuntimeException e) {

@@ -54,8 +54,9 @@ final class ServedReporter {
      * What an instance runs.
      *
      * @param items the version of each item, by {@code namespace/item}
+     * @param refreshing whether one of those has arrived, and is still being applied
      */
-    record Identity(String instance, @Nullable String version, Map<String, Long> items) {}
+    record Identity(String instance, @Nullable String version, Map<String, Long> items, boolean refreshing) {}
 
     /** @param process a random id */
     ServedReporter(ServedCounter counter, String process, Supplier<Identity> identity,
@@ -88,8 +89,10 @@ final class ServedReporter {
 
     private void report() {
         ServedCounter.Counts second = counter.drain();
-        Identity current = identity.get();
-        Identity before = Objects.requireNonNullElse(self, current);
+        Identity arrived = identity.get();
+        Identity before = Objects.requireNonNullElse(self, arrived);
+        // A refresh can take seconds. Its values may fail requests before it ends, but a success does not prove them.
+        Identity current = arrived.refreshing && second.failedShare() <= lastShare + RISE ? before : arrived;
         List<String> names = current.items.keySet().stream().filter(name -> before.items.containsKey(name)
                 && !Objects.equals(before.items.get(name), current.items.get(name))).toList();
         Optional<RequestReportRequest> earlier = Optional.empty();

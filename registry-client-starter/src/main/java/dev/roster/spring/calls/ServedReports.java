@@ -67,14 +67,16 @@ final class ServedReports implements SmartLifecycle {
 
     private static ServedReporter.Identity identity(@Nullable RosterRegistration registration,
             @Nullable ImportedItems imports, Map<String, Long> items) {
+        boolean refreshing = imports != null && imports.reports().stream()
+                .anyMatch(one -> one.current() != one.applied() && !Objects.equals(one.rejected(), one.current()));
         return registration == null
                 ? new ServedReporter.Identity(String.valueOf(Objects.requireNonNull(imports).identity().instance()),
-                        null, items)
+                        null, items,
+                        refreshing)
                 : new ServedReporter.Identity(registration.getInstanceId(),
-                        new InstanceLabels(null, List.of(), registration.getMetadata()).version(), items);
+                        new InstanceLabels(null, List.of(), registration.getMetadata()).version(), items, refreshing);
     }
 
-    /** A version counts from its arrival, because its values take effect before the refresh has ended. */
     private static Map<String, Long> items(String namespace, @Nullable ImportedItems imports,
             List<ReportedItems> others) {
         Map<String, Long> items = new LinkedHashMap<>();

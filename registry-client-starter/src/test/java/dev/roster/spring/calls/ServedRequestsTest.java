@@ -34,7 +34,7 @@ class ServedRequestsTest {
     private long itemVersion = 1;
     private int rejection;
     private final ServedReporter reporter = new ServedReporter(counter, "process",
-            () -> new ServedReporter.Identity("one", "1", Map.of("shop/orders", itemVersion)), this::receive);
+            () -> new ServedReporter.Identity("one", "1", Map.of("shop/orders", itemVersion), false), this::receive);
 
     @Test
     void aServletRequestCountsOnceByItsOutcome() throws Exception {

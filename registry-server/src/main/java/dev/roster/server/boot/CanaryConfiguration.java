@@ -19,6 +19,7 @@ import dev.roster.server.rollout.canary.InstanceReturns;
 import dev.roster.server.rollout.canary.MissingServiceExchange;
 import dev.roster.server.rollout.canary.StepJudge;
 import dev.roster.server.rollout.canary.StepSamples;
+import dev.roster.server.rollout.cause.Causes;
 import dev.roster.server.rollout.watch.AutomaticUndo;
 import dev.roster.server.rollout.watch.PublicationWatch;
 import dev.roster.server.security.AuditLog;
@@ -38,7 +39,7 @@ import org.springframework.context.annotation.Import;
 /** Statistics of calls and served requests, and the rollouts and publications that are judged by them. */
 @Configuration(proxyBeanMethods = false)
 @Import({Canaries.class, CanaryDriver.class, StepJudge.class, InstanceReturns.class, Stalls.class, GrayAnalysis.class,
-        PublicationWatch.class})
+        PublicationWatch.class, Causes.class})
 @EnableConfigurationProperties(PrometheusProperties.class)
 class CanaryConfiguration {
 
@@ -53,12 +54,13 @@ class CanaryConfiguration {
         if (bundle != null) {
             client.sslContext(bundles.getBundle(bundle).createSslContext());
         }
-        return new PrometheusClient(client.build(), URI.create(url), properties::authorization);
+        return new PrometheusClient(client.build(), URI.create(url), properties::headers);
     }
 
     @Bean
-    MetricQueries metricQueries(MetricQueries.Source source, InstantSource clock) {
-        return new MetricQueries(source, clock, query -> Thread.ofVirtual().name("prometheus-query").start(query));
+    MetricQueries metricQueries(MetricQueries.Source source, PrometheusProperties properties, InstantSource clock) {
+        return new MetricQueries(source, properties.scrapeInterval(), clock,
+                query -> Thread.ofVirtual().name("prometheus-query").start(query));
     }
 
     @Bean

@@ -7,6 +7,7 @@ import dev.roster.server.job.Job;
 import dev.roster.server.notification.NotificationMetrics;
 import dev.roster.server.notification.Notifier;
 import dev.roster.server.rollout.analysis.Stalls;
+import dev.roster.server.rollout.cause.Causes;
 import dev.roster.server.settings.NotificationProperties;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -28,7 +29,7 @@ class NotificationConfiguration {
 
     @Bean
     @Nullable
-    Notifier notifier(NotificationProperties properties, Store store, SpaceCensus census, Stalls stalls,
+    Notifier notifier(NotificationProperties properties, Store store, SpaceCensus census, Stalls stalls, Causes causes,
             ClusterView cluster,
             Peers peers,
             SslBundles bundles, InstantSource clock, SecureRandom random, MeterRegistry meters) {
@@ -40,7 +41,7 @@ class NotificationConfiguration {
         Notifier.Settings settings = new Notifier.Settings(properties.checkedReceivers(), properties.consoleUrl(),
                 properties.unhealthyFor(), properties.healthyFor(), properties.timeout(),
                 bundle == null ? null : bundles.getBundle(bundle).createSslContext());
-        return new Notifier(settings, store, census::warning, stalls, cluster, peers, clock, random,
+        return new Notifier(settings, store, census::warning, stalls, causes::all, cluster, peers, clock, random,
                 attempt -> Thread.ofVirtual().name("notification").start(attempt), metrics);
     }
 

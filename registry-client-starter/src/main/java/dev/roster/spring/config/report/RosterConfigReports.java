@@ -131,7 +131,7 @@ public final class RosterConfigReports
         });
         Boolean healthy = healthy();
         Map<String, DeliveryReportRequest> reports = new TreeMap<>();
-        items.forEach((namespace, ofNamespace) -> reports.put(namespace, report(namespace, healthy, ofNamespace)));
+        items.forEach((namespace, ofNamespace) -> reports.put(namespace, report(healthy, ofNamespace)));
         return reports;
     }
 
@@ -144,10 +144,10 @@ public final class RosterConfigReports
                 items.size() - listed.size());
     }
 
-    private DeliveryReportRequest report(String namespace, @Nullable Boolean healthy, List<ItemDeliveryRequest> items) {
+    private DeliveryReportRequest report(@Nullable Boolean healthy, List<ItemDeliveryRequest> items) {
         String application = cut(source.application(), 128);
         RosterRegistration own = registration;
-        return own == null || own.getPort() <= 0 || !namespace.equals(source.namespace())
+        return own == null || own.getPort() <= 0
                 ? new DeliveryReportRequest(application, healthy, items)
                 : new DeliveryReportRequest(application, healthy, items, own.getServiceId(), own.getInstanceId());
     }

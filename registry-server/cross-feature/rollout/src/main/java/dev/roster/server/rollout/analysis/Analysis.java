@@ -73,6 +73,23 @@ public final class Analysis {
                         .noneMatch(failure -> limits.isApparentlyExceeded(failure, recent, reference));
     }
 
+    /** Returns whether the candidate served too many requests before its first failure to have been failing all along. */
+    public static boolean beganLater(Evidence evidence) {
+        Traffic candidate = evidence.candidate();
+        long first = candidate.spans().stream().filter(span -> failures(span.counts()) > 0).mapToLong(Traffic.Span::to)
+                .max().orElse(0);
+        CallCounts since = candidate.between(first, 0);
+        // Requests that hang are reported only after five seconds.
+        long clean = candidate
+                .between(candidate.first() - REPORT_LAG, first + (since.timeouts() > 0 ? SHORTEST_WINDOW : 1)).calls();
+        double share = Math.min(0.9, (double) failures(since) / Math.max(1, since.calls() + since.timeouts()));
+        return Math.pow(1 - share, (double) clean) < STREAK_CHANCE / 10;
+    }
+
+    private static long failures(CallCounts counts) {
+        return Stream.of(Failure.values()).mapToLong(failure -> failure.hits(counts)).sum();
+    }
+
     private Judgement failures() {
         if (candidate.spans().isEmpty()) {
             return Judgement.NO_REQUESTS;
@@ -123,7 +140,9 @@ public final class Analysis {
             if (settled && limits.isSurelyExceeded(failure, all, reference.all)
                     && failure.lowerBound(all) > allowed
                     && halves.stream().allMatch(half -> failure.rate(half) >= halfway)) {
-                return new Judgement(failure == Failure.CLIENT_ERROR ? Kind.FAILING : ifFailing,
+                return new Judgement(failure == Failure.CLIENT_ERROR && ifFailing == Kind.FAILING_FROM_THE_START
+                        ? Kind.REJECTING_FROM_THE_START
+                        : ifFailing,
                         describe(failure, all, reference));
             }
             if (isSuspect(failure, all, reference.all)) {

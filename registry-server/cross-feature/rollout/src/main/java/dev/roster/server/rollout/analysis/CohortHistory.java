@@ -45,11 +45,14 @@ final class CohortHistory {
                 spans.add(new Traffic.Span(from, now, counts));
             }
         }
+        // An instance goes on counting across a change, but its earlier failures are not this cohort's.
+        int streak = (int) Math.min(report.consecutiveErrors(),
+                spans.stream().mapToLong(span -> span.counts().errors()).sum());
         Traffic.Streak known = streaks.remove(report.instance());
-        if ((report.consecutiveErrors() >= MIN_STREAK || (report.consecutiveErrors() > 1 && failsEveryTrial()))
+        if ((streak >= MIN_STREAK || (streak > 1 && failsEveryTrial()))
                 && (known != null || counts.errors() > 0)
                 && streaks.size() < MAX_INSTANCES) {
-            streaks.put(report.instance(), new Traffic.Streak(report.instance(), report.consecutiveErrors(),
+            streaks.put(report.instance(), new Traffic.Streak(report.instance(), streak,
                     known == null || counts.errors() > 0 ? now : known.failed(), now));
         }
         String process = report.process();

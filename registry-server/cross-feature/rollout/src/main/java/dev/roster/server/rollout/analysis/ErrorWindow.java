@@ -4,6 +4,7 @@ import dev.roster.api.canary.CallSummary;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -27,9 +28,12 @@ final class ErrorWindow {
     private final Deque<Bucket> buckets = new ArrayDeque<>(1);
     private @Nullable Onset onset;
     private @Nullable Double before;
+    private Instant streakSince = Instant.EPOCH;
     private long onsetReceived;
     private boolean failing;
     private long recovered;
+    private long lastReport;
+    private long lastError;
 
     /** @param first not null if these counts include a report with many failures */
     void add(long now, CallCounts counts, @Nullable Onset first) {
@@ -37,9 +41,10 @@ final class ErrorWindow {
             return;
         }
         expire(now);
-        boolean begins = first != null && (first.replaces(onset) || followsRecovery(first));
+        boolean begins = first != null && (onset == null || isMuchWorse(now, counts) || followsRecovery(first));
         if (first != null && begins) {
             before = percentBefore(now, first);
+            streakSince = onset == null ? first.at() : streakSince;
             onset = first;
             onsetReceived = now;
         }
@@ -59,26 +64,32 @@ final class ErrorWindow {
         }
         failing = onset != null
                 && (failing || (all.errors() >= MIN_ERRORS && share >= FAILING_PERCENT));
+        lastReport = now;
+        lastError = counts.errors() + counts.timeouts() > 0 ? now : lastError;
     }
 
     /** The first errors of an outage may come in a report that is mostly good, shortly before the one that starts it. */
     private @Nullable Double percentBefore(long now, Onset next) {
-        if (onset != null && now - onsetReceived < LENGTH && next.versions().equals(onset.versions())) {
+        if (onset != null && now - onsetReceived < LENGTH && next.versions() == onset.versions()) {
             return before;
         }
         Double earlier = percent(sum(Long.MIN_VALUE, now - 2 * BUCKET));
         return earlier != null ? earlier : percent(sum(Long.MIN_VALUE));
     }
 
-    /** A bad change soon after an undo is an outage of its own, though the window still has the errors of the last one. */
-    private boolean followsRecovery(Onset next) {
-        return onset != null && !next.untried().isEmpty() && !next.versions().equals(onset.versions())
-                && buckets.getLast().errors == 0
-                && buckets.getLast().calls > 0;
+    /** Reports of a few requests vary widely, so a new outage must exceed the failures so far beyond chance. */
+    private boolean isMuchWorse(long now, CallCounts counts) {
+        CallSummary since = sum(onsetReceived);
+        double expected = (double) counts.calls() * since.errors() / Math.max(1, since.calls());
+        return since.calls() > 0 && now - onsetReceived > 2 * BUCKET
+                && counts.errors() > 2 * expected + 3 * Math.sqrt(expected) + 1;
     }
 
-    static boolean isHealthy(CallSummary sum) {
-        return sum.calls() >= MIN_CALLS && 100.0 * sum.errors() / sum.calls() < FAILING_PERCENT / 2.0;
+    /** A bad change soon after an undo is an outage of its own, though the window still has the errors of the last one. */
+    private boolean followsRecovery(Onset next) {
+        return onset != null && next.untried() && next.versions() != onset.versions()
+                && buckets.getLast().errors == 0
+                && buckets.getLast().calls > 0;
     }
 
     boolean hasRecoveredSince(long time) {
@@ -117,11 +128,14 @@ final class ErrorWindow {
     }
 
     /** Returns the error rate; empty without requests. The first failing report may include good times, and is left out. */
-    Optional<RequestHistory.ErrorRate> rate(long now) {
+    Optional<ErrorRate> rate(long now) {
         expire(now);
         long from = !failing ? Long.MIN_VALUE : onsetReceived + (sum(onsetReceived + 1).errors() >= MIN_ERRORS ? 1 : 0);
+
         return Optional.ofNullable(percent(sum(from)))
-                .map(percent -> new RequestHistory.ErrorRate(percent, failing ? onset : null, before));
+                .map(percent -> new ErrorRate(percent, sum(Long.MIN_VALUE).errors(), failing,
+                        onset == null ? null : onset.at(), streakSince, before, Instant.ofEpochMilli(lastReport),
+                        Instant.ofEpochMilli(lastError)));
     }
 
     void write(ValueWriter writer) {
@@ -135,6 +149,7 @@ final class ErrorWindow {
         long tenths = reader.number("before");
         if (other != null && (onset == null || (other.at().isBefore(onset.at()) && !onset.replaces(other)))) {
             onset = other;
+            streakSince = other.at();
             before = tenths == 0 ? null : (tenths - 1) / 10.0;
             failing = true;
             buckets.add(new Bucket(now, 0, 0, 0));

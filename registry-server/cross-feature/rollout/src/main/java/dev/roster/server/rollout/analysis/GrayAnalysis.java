@@ -2,16 +2,17 @@ package dev.roster.server.rollout.analysis;
 
 import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.config.delivery.Adoption;
-import dev.roster.server.config.delivery.Adoption.Count;
-import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.delivery.ItemSubscribers;
 import dev.roster.server.config.gray.Audience;
 import dev.roster.server.config.gray.GrayJudge;
 import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.config.gray.Trial;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.name.InstanceId;
 import dev.roster.server.registry.name.InstanceKey;
@@ -23,7 +24,9 @@ import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,31 +37,42 @@ import org.jspecify.annotations.Nullable;
 public final class GrayAnalysis implements GrayJudge {
     /** By then a report has arrived, and the driver has acted. */
     private static final Duration LAG = Duration.ofSeconds(3);
-    /** Once the other instances have served so many requests, the default plan waits until the chosen ones serve some. */
+    /** Once the other instances have served so many requests, a step waits until the chosen ones serve some. */
     private static final int BUSY_REQUESTS = 20;
 
     private final Store store;
     private final ServedRequests requests;
-    private final DeliveryReports reports;
+
+    private final DependencyFaults faults;
     private final MetricQueries queries;
     private final Stalls stalls;
     private final InstantSource clock;
 
-    public GrayAnalysis(Store store, ServedRequests requests, DeliveryReports reports, MetricQueries queries,
+    public GrayAnalysis(Store store, ServedRequests requests, DependencyFaults faults, MetricQueries queries,
             Stalls stalls, InstantSource clock) {
         this.store = store;
         this.requests = requests;
-        this.reports = reports;
+
+        this.faults = faults;
         this.queries = queries;
         this.stalls = stalls;
         this.clock = clock;
     }
 
+    /** Knows whether the requests of a service fail because of another service. */
+    @FunctionalInterface
+    public interface DependencyFaults {
+
+        /** Returns the called service whose own fault explains the failures. */
+        Optional<String> of(ServiceKey service);
+    }
+
     private record Result(Judgement judgement, RolloutAnalysis analysis, boolean idle) {}
 
     @Override
-    public Ruling judge(GrayRelease release, Instant baked) {
-        Result result = analyse(release, baked);
+    public Ruling judge(Trial trial) {
+        GrayRelease release = trial.release();
+        Result result = analyse(trial);
         ItemKey item = release.item();
         store.view().find(GrayMark.of(item)).ifPresent(mark -> stalls.offer(new Stalls.Stall(item.namespace(), false,
                 item.name().value(), Long.toString(release.version()), release.step(), mark.modified().value(),
@@ -69,62 +83,67 @@ public final class GrayAnalysis implements GrayJudge {
                         + result.analysis.message());
     }
 
-    /**
-     * Returns the analysis of a release; null once it has ended.
-     *
-     * @param bakingSince when the bake time of its current step began
-     */
-    public @Nullable RolloutAnalysis of(Caller caller, GrayRelease release, Count count, Instant bakingSince) {
-        caller.require(Role.READER, release.item().place());
-        if (!release.isActive()) {
+    /** Returns the analysis of a release; null once it has ended. */
+    public @Nullable RolloutAnalysis of(Caller caller, Trial trial) {
+        caller.require(Role.READER, trial.release().item().place());
+        if (!trial.release().isActive()) {
             return null;
         }
-        Result result = analyse(release, bakingSince.plus(release.bake()));
+        Result result = analyse(trial);
         RolloutAnalysis analysis = result.analysis;
-        if (analysis.waitingFor() == null && result.judgement.kind().compareTo(Judgement.Kind.SUSPECT) < 0
-                && count.tried() >= release.plan().minClients() && isOverdueInGroup(release, bakingSince)) {
-            analysis = new RolloutAnalysis(analysis.verdict(), analysis.message(), "other_items", analysis.deadline());
-        }
-        return result.judgement.kind() == Judgement.Kind.HEALTHY && count.tried() == 0 && count.states().untried() > 0
-                ? new RolloutAnalysis(Judgement.NO_REQUESTS.verdict(), "No client has tried the changed values",
-                        analysis.waitingFor(), analysis.deadline())
-                : analysis;
+        return analysis.waitingFor() == null && result.judgement.kind().compareTo(Judgement.Kind.SUSPECT) < 0
+                && isOverdueInGroup(trial)
+                        ? new RolloutAnalysis(analysis.verdict(), analysis.message(), "other_items",
+                                analysis.deadline(), analysis.doubt())
+                        : analysis;
     }
 
-    private boolean isOverdueInGroup(GrayRelease release, Instant bakingSince) {
+    private boolean isOverdueInGroup(Trial trial) {
+        GrayRelease release = trial.release();
         Audience audience = release.audience();
         return audience != null && release.status() == GrayRelease.Status.RUNNING
-                && clock.instant().isAfter(bakingSince.plus(release.bake()).plus(LAG))
+                && clock.instant().isAfter(trial.baked().plus(LAG))
                 && PendingChange.all(store.view(), release.item().namespace()).stream()
                         .filter(one -> one.group().equals(audience.group())).count() > 1;
     }
 
-    private Result analyse(GrayRelease release, Instant baked) {
+    private Result analyse(Trial trial) {
+        GrayRelease release = trial.release();
         RolloutPolicy policy = RolloutPolicy.of(store.view(), release.item().namespace());
         ServedRequests.Gathered gathered = requests.ofItem(new Change.Gray(release.item(), release.version()),
                 release.item());
         Limits limits = Limits.of(release.bake());
         Judgement worst = gathered.services().entrySet().stream().map(one -> {
-            Judgement judgement = Analysis.of(limits, one.getValue());
+            Judgement judgement = excused(Analysis.of(limits, one.getValue()), one.getKey(), one.getValue());
             return judgement.equals(Judgement.NO_REQUESTS)
                     ? judgement
                     : new Judgement(judgement.kind(), judgement.message() + " (service " + one.getKey().name() + ")");
         }).reduce(Judgement::orWorse).orElse(Judgement.NO_REQUESTS);
-        boolean idle = release.audience() != null && !release.isQueued() && isIdle(release, gathered);
-        if (idle && worst.kind() == Judgement.Kind.HEALTHY) {
+        boolean missing = trial.evidence() == Trial.Evidence.MISSING;
+        boolean idle = !release.isQueued() && isIdle(trial, gathered);
+        if (worst.kind().compareTo(Judgement.Kind.SUSPECT) < 0 && missing) {
+            worst = new Judgement(Judgement.Kind.NOT_JUDGED, trial.count().tried() == 0
+                    ? "No running client has tried the changed values"
+                    : "Too few clients have tried the changed values: " + trial.count().tried());
+        } else if (worst.kind().compareTo(Judgement.Kind.SUSPECT) < 0 && idle) {
+            worst = new Judgement(Judgement.Kind.NOT_JUDGED, "Its instances serve no requests, and the others do");
+        } else if (worst.equals(Judgement.NO_REQUESTS) && trial.evidence() == Trial.Evidence.IMPOSSIBLE) {
             worst = new Judgement(Judgement.Kind.NOT_JUDGED,
-                    "Its instances have stopped serving requests, and the others have not");
+                    "No client reports on this item, so the bake time alone decides");
         }
-        MetricQueries.Result metrics = metrics(release, policy.query());
+        MetricQueries.Result metrics = metrics(trial, policy);
         worst = metrics.addTo(worst);
 
         boolean automatic = release.plan().automatic() && release.status() == GrayRelease.Status.RUNNING;
         String waitingFor = null;
         // A commit may also change files that no application reads.
-        boolean expectsRequests = release.audience() == null || release.plan().minClients() > 0;
+        boolean expectsRequests = trial.evidence() != Trial.Evidence.IMPOSSIBLE
+                || !new ConfigView(store.view()).isRollingOut(release.item());
 
         if (automatic && release.isQueued()) {
             waitingFor = "turn";
+        } else if (automatic && (missing || (trial.holds() && clock.instant().isAfter(trial.baked().plus(LAG))))) {
+            waitingFor = "clients";
         } else if (automatic && metrics.holds()) {
             waitingFor = "metrics";
         } else if (automatic
@@ -136,17 +155,42 @@ public final class GrayAnalysis implements GrayJudge {
         String unheard = gathered.unheard().isEmpty()
                 ? ""
                 : ". No response from " + String.join(", ", gathered.unheard());
+        // From the start of the step, so that a trial which keeps beginning anew is reported too.
+        Instant deadline = release.stepSince().plus(release.bake()).plus(policy.deadline());
         return new Result(worst, new RolloutAnalysis(worst.verdict(), worst.message() + unheard, waitingFor,
-                automatic ? baked.plus(policy.deadline()) : null), idle);
+                automatic ? deadline : null,
+                missing || worst.kind().compareTo(Judgement.Kind.SUSPECT) >= 0 ? worst.message() : null), idle);
+    }
+
+    /** Without other instances to compare with, the outage of a dependency looks like a bad change. */
+    private Judgement excused(Judgement judgement, ServiceKey service, Evidence evidence) {
+        return !judgement.failed()
+                || evidence.baseline().between(evidence.candidate().first() - LAG.toMillis(), 0).calls() > 0
+                        ? judgement
+                        : faults.of(service).map(called -> new Judgement(Judgement.Kind.SUSPECT,
+                                judgement.message() + ", but its calls to " + called + " fail for another cause"))
+                                .orElse(judgement);
     }
 
     /** Returns whether its instances have never served a request or have stopped to, while the others do. */
-    private boolean isIdle(GrayRelease release, ServedRequests.Gathered gathered) {
+    private boolean isIdle(Trial trial, ServedRequests.Gathered gathered) {
+        GrayRelease release = trial.release();
         if (servedSince(gathered, release.startedAt()) > 0) {
             return gathered.services().values().stream().anyMatch(GrayAnalysis::hasStopped);
         }
-        return servedSince(requests.ofItem(new Change.Gray(release.item(), release.baseVersion()), release.item()),
-                release.startedAt()) >= BUSY_REQUESTS;
+        // A worker that has the version is not expected to serve the requests of another application.
+        Set<String> reached = reached(trial).stream()
+                .flatMap(one -> Stream.of(one.application(), one.service())).collect(Collectors.toSet());
+        Map<ServiceKey, Evidence> others = new HashMap<>(
+                requests.ofItem(new Change.Gray(release.item(), release.baseVersion()), release.item()).services());
+        others.keySet().removeIf(service -> !reached.isEmpty() && !reached.contains(service.name().value()));
+        return servedSince(new ServedRequests.Gathered(others, List.of()), release.startedAt()) >= BUSY_REQUESTS;
+    }
+
+    private static List<Adoption.Client> reached(Trial trial) {
+        return trial.clients().serving().stream()
+                .filter(one -> !trial.clients().complete() || one.report().applied() == trial.release().version())
+                .toList();
     }
 
     /** Compares its silence with the requests that it would have served meanwhile, at its earlier share. */
@@ -164,23 +208,24 @@ public final class GrayAnalysis implements GrayJudge {
     }
 
     /** Clients of other protocols do not report, so without reports the item is taken to be named for its service. */
-    private MetricQueries.Result metrics(GrayRelease release, @Nullable String query) {
-        if (query == null || release.isQueued()) {
+    private MetricQueries.Result metrics(Trial trial, RolloutPolicy policy) {
+        GrayRelease release = trial.release();
+        if (policy.query() == null || release.isQueued()) {
             return MetricQueries.Result.NONE;
         }
         ItemKey item = release.item();
-        DeliveryReports.Subscribers all = reports.subscribers(item);
-        List<Adoption.Client> reached = all.healthy().stream()
-                .filter(one -> !all.complete() || one.report().applied() == release.version()).toList();
+        ItemSubscribers all = trial.clients();
+        List<Adoption.Client> reached = reached(trial);
         Set<String> services = reached.stream().flatMap(one -> Stream.ofNullable(one.application()))
                 .collect(Collectors.toSet());
         List<Optional<String>> hosts = reached.stream().map(one -> host(item.namespace(), one)).toList();
-        return queries.check(query, new MetricQueries.Target(item.namespace(),
+        return queries.check(policy, new MetricQueries.Target(item.namespace(),
                 services.isEmpty() ? Set.of(item.name().value()) : services, Set.of(),
                 all.complete() && hosts.stream().allMatch(Optional::isPresent)
                         ? hosts.stream().flatMap(Optional::stream).collect(Collectors.toSet())
                         : Set.of()),
-                release.audience() != null && release.step() == 1 ? release.stepSince() : release.startedAt());
+                release.audience() != null && release.step() == 1 ? release.stepSince() : release.startedAt(),
+                trial.bakingSince());
     }
 
     private Optional<String> host(NamespaceName namespace, Adoption.Client client) {

@@ -18,8 +18,10 @@ public record Judgement(Kind kind, String message) {
         SUSPECT,
         /** It is surely slower than allowed. */
         SLOW,
-        /** Its requests get 4xx statuses or began to fail later, or its instances were ejected or keep restarting. */
+        /** Its requests began to fail later, or its instances were ejected or keep restarting. */
         FAILING,
+        /** Its requests have got 4xx statuses since the change. */
+        REJECTING_FROM_THE_START,
         /** Its requests have had errors or timeouts since the change. */
         FAILING_FROM_THE_START
     }

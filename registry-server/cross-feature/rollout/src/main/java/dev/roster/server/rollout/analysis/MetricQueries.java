@@ -2,12 +2,14 @@ package dev.roster.server.rollout.analysis;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.RolloutPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -39,6 +41,7 @@ public final class MetricQueries {
     private final Map<Question, Asked> asked = new HashMap<>();
     private final Semaphore running = new Semaphore(MAX_CONCURRENT, true);
     private final Source source;
+    private final Duration scrapeInterval;
     private final InstantSource clock;
     private final Executor executor;
 
@@ -108,20 +111,29 @@ public final class MetricQueries {
         }
     }
 
-    private record Question(String query, Instant since) {}
+    private record Question(String query, @Nullable String dataQuery, Instant since, Instant stepSince) {}
 
     /** @param previous holds until the result arrives */
     private record Asked(Instant at, CompletableFuture<Result> result, Result previous) {}
 
     /** @param executor provides a thread for each query */
-    public MetricQueries(Source source, InstantSource clock, Executor executor) {
+    public MetricQueries(Source source, Duration scrapeInterval, InstantSource clock, Executor executor) {
         this.source = source;
+        this.scrapeInterval = scrapeInterval;
         this.clock = clock;
         this.executor = executor;
     }
 
-    /** Rejects a query that cannot be evaluated now. */
-    public void validate(NamespaceName namespace, String query) {
+    /** Rejects a policy with a new query that cannot be evaluated now. */
+    public void validate(NamespaceName namespace, RolloutPolicy wanted, RolloutPolicy current) {
+        validate(namespace, "query", wanted.query(), current.query());
+        validate(namespace, "dataQuery", wanted.dataQuery(), current.dataQuery());
+    }
+
+    private void validate(NamespaceName namespace, String field, @Nullable String query, @Nullable String current) {
+        if (query == null || query.equals(current)) {
+            return;
+        }
         try {
             if (!running.tryAcquire()) {
                 throw new IOException("too many queries are running; try again");
@@ -132,15 +144,25 @@ public final class MetricQueries {
                 running.release();
             }
         } catch (IOException e) {
-            throw new InvalidArgumentException("query", query, "one that Prometheus evaluates, but " + e.getMessage());
+            throw new InvalidArgumentException(field, query, "one that Prometheus evaluates, but " + e.getMessage());
         }
     }
 
-    /** Returns the latest result for instances that have had a change since a time. */
-    public Result check(String query, Target target, Instant since) {
+    /**
+     * Returns the latest result of a policy's queries.
+     *
+     * @param since when the first instances got the change
+     * @param stepSince when those of the current step did
+     */
+    public Result check(RolloutPolicy policy, Target target, Instant since, Instant stepSince) {
+        String query = policy.query();
+        if (query == null) {
+            return Result.NONE;
+        }
         boolean idle = running.availablePermits() > 0;
         Instant now = clock.instant();
-        Asked latest = ask(new Question(target.fill(query), since), now);
+        Asked latest = ask(new Question(target.fill(query),
+                Optional.ofNullable(policy.dataQuery()).map(target::fill).orElse(null), since, stepSince), now);
         if (latest == null || now.isAfter(latest.at.plus(VALID))) {
             return PENDING;
         }
@@ -167,7 +189,7 @@ public final class MetricQueries {
         try {
             long series = source.count(question.query, null);
             if (series == 0) {
-                return new Result(State.PASSED, "The Prometheus query returns no series");
+                return withoutSeries(question);
             }
             long before = source.count(question.query, question.since);
             return new Result(series > before ? State.FAILED : State.UNKNOWN,
@@ -177,5 +199,15 @@ public final class MetricQueries {
         } finally {
             running.release();
         }
+    }
+
+    private Result withoutSeries(Question question) throws IOException {
+        // A rate needs two samples.
+        if (clock.instant().isBefore(question.stepSince.plus(scrapeInterval.multipliedBy(2)))) {
+            return new Result(State.UNKNOWN, "Prometheus may not have scraped this step twice yet");
+        }
+        return question.dataQuery != null && source.count(question.dataQuery, null) == 0
+                ? new Result(State.UNKNOWN, "The Prometheus data query returns no series, so the data is missing")
+                : new Result(State.PASSED, "The Prometheus query returns no series");
     }
 }

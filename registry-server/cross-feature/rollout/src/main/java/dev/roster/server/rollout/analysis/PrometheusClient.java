@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -28,13 +27,13 @@ public final class PrometheusClient implements MetricQueries.Source, AutoCloseab
 
     private final HttpClient client;
     private final URI endpoint;
-    private final Supplier<Optional<String>> authorization;
+    private final Supplier<Map<String, String>> headers;
 
     /** @param url what comes before {@code /api/v1} */
-    public PrometheusClient(HttpClient client, URI url, Supplier<Optional<String>> authorization) {
+    public PrometheusClient(HttpClient client, URI url, Supplier<Map<String, String>> headers) {
         this.client = client;
         this.endpoint = URI.create(url.toString().replaceFirst("/*$", "/api/v1/query"));
-        this.authorization = authorization;
+        this.headers = headers;
     }
 
     @Override
@@ -45,11 +44,16 @@ public final class PrometheusClient implements MetricQueries.Source, AutoCloseab
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint)
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(form));
-        authorization.get().ifPresent(value -> request.header("Authorization", value));
+        headers.get().forEach(request::header);
         HttpResponse<String> response = send(request.build());
         Map<?, ?> body = json(response.body());
         if (response.statusCode() == 200 && body.get("data") instanceof Map<?, ?> data
                 && data.get("result") instanceof List<?> result) {
+            // Thanos and remote reads warn of a source that is down, and VictoriaMetrics marks the reply.
+            if (Boolean.TRUE.equals(body.get("isPartial"))
+                    || (body.get("warnings") instanceof List<?> warnings && !warnings.isEmpty())) {
+                throw new IOException("its response is partial or has warnings");
+            }
             if (result.isEmpty()) {
                 return 0;
             }

@@ -3,7 +3,10 @@ package dev.roster.server.rollout.analysis;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,19 +23,40 @@ final class RequestBatch {
     /** Items as {@code namespace/name}, and called services by their names. */
     final Set<String> uses = new HashSet<>();
 
+    /** The reports of its instances, by their ids. */
+    final List<Map.Entry<String, RequestSpan>> instances = new ArrayList<>();
+
+    /** Its own calls, by the called service. Those that found no instance have failed. */
+    final Map<String, CallCounts> calls = new HashMap<>();
+
     /** @param untried whether the report has the first requests of its cohort */
     void serve(ServedReport report, boolean untried, Instant now) {
         served = served.plus(report.counts());
         // A report that ends with several failures in a row may have begun before them.
-        int severity = report.counts().errors() > 0 && report.consecutiveErrors() > 2 ? 100 : severity(report.counts());
-        servedOnset = worse(servedOnset,
-                new Onset(now, report.cohort().items(), untried ? report.cohort().changed() : Set.of(), severity));
+        int severity = report.counts().errors() > 0 && report.consecutiveErrors() > 2
+                ? 100
+                : Onset.severity(report.counts());
+        servedOnset = Onset.worse(servedOnset, new Onset(now, report.cohort().items().hashCode(),
+                untried && !report.cohort().changed().isEmpty(), severity));
+        long hanging = Math.max(0, report.counts().unanswered());
+        if (instances.size() < 2 * InstanceSpans.MAX_INSTANCES) {
+            instances.add(Map.entry(report.instance(),
+                    new RequestSpan(report.process() == null ? RequestSpan.Cut.OTHER : RequestSpan.Cut.START, now, now,
+                            report.cohort().version(), report.cohort().items(), report.counts().calls() + hanging,
+                            report.counts().errors() + hanging)));
+        }
         report.cohort().items().keySet().forEach(item -> use(item.toString()));
     }
 
     void call(CallCounts counts, Instant now) {
         called = called.plus(counts);
-        calledOnset = worse(calledOnset, new Onset(now, Map.of(), Set.of(), severity(counts)));
+        calledOnset = Onset.worse(calledOnset, new Onset(now, 0, false, Onset.severity(counts)));
+    }
+
+    void callOf(String service, CallCounts counts) {
+        if (calls.size() < ServiceRequests.MAX_USES) {
+            calls.merge(service, counts.withoutLatencies(), CallCounts::plus);
+        }
     }
 
     void use(String name) {
@@ -41,22 +65,15 @@ final class RequestBatch {
         }
     }
 
-    private static @Nullable Onset worse(@Nullable Onset known, Onset next) {
-        return next.severity() >= ErrorWindow.FAILING_PERCENT && next.replaces(known) ? next : known;
-    }
-
-    /** Returns the percentage of failures, lowered for very few calls. */
-    private static int severity(CallCounts counts) {
-        long hanging = Math.max(0, counts.unanswered());
-        return (int) (100 * (counts.errors() + hanging) / (counts.calls() + hanging + 1));
-    }
-
     void write(ValueWriter writer) {
         served.writeAll(writer);
         called.writeAll(writer);
         Onset.write(writer, servedOnset);
         Onset.write(writer, calledOnset);
-        writer.texts(uses);
+        writer.texts(uses).count(instances.size());
+        instances.forEach(one -> one.getValue().write(writer.text(one.getKey())));
+        writer.count(calls.size());
+        calls.forEach((service, counts) -> counts.write(writer.text(service)));
     }
 
     static RequestBatch read(ValueReader reader) {
@@ -66,6 +83,11 @@ final class RequestBatch {
         batch.servedOnset = Onset.read(reader);
         batch.calledOnset = Onset.read(reader);
         batch.uses.addAll(reader.texts("uses"));
+        batch.instances
+                .addAll(Traffic.list(reader, () -> Map.entry(reader.text("instance"), RequestSpan.read(reader))));
+        for (int left = reader.count("calls"); left > 0; left--) {
+            batch.calls.put(reader.text("service"), CallCounts.read(reader));
+        }
         return batch;
     }
 }

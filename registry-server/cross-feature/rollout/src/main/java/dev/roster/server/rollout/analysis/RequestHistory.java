@@ -27,7 +27,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +35,11 @@ import org.slf4j.LoggerFactory;
  * them, and one that starts copies the past from the others. Thread-safe.
  */
 public final class RequestHistory {
-    /** Limit (Canaries): Memory of a member for 24 hours of requests; enough for 10,000 services. */
-    private static final int MAX_BYTES = 56 * 1024 * 1024;
+    /** Limit (Canaries): Memory of a member for 24 hours of requests; enough for 10,000 services of two instances. */
+    private static final int MAX_BYTES = 72 * 1024 * 1024;
+
+    /** Longer than the time between two reports of an instance that serves requests. */
+    private static final Duration SERVING = Duration.ofSeconds(12);
 
     private static final int MAX_UNSENT = 5000;
     private static final int BATCHES_PER_MESSAGE = 200;
@@ -61,18 +63,6 @@ public final class RequestHistory {
     private int copies;
     private boolean full;
 
-    /**
-     * The share of a service's latest requests that have failed.
-     *
-     * @param onset null unless so many fail that it needs attention
-     * @param percentBefore the share before the onset; null if there were no requests
-     */
-    public record ErrorRate(double percent, @Nullable Onset onset, @Nullable Double percentBefore) {
-        public boolean isFailing() {
-            return onset != null;
-        }
-    }
-
     /** What the instances of a service have reported to use within a day. */
     public record Uses(Set<ItemKey> items, Set<ServiceKey> services) {}
 
@@ -80,9 +70,9 @@ public final class RequestHistory {
     public RequestHistory(Peers peers, Predicate<String> reachable, InstantSource clock) {
         this.clock = clock;
         this.copyUntil = clock.instant().plus(COPYING);
-        this.batches = new MemberQuery("request-batches", peers, reachable, (request, _) -> receive(request));
-        this.pages = new MemberQuery("request-histories", peers, reachable, this::writePage);
-        this.single = new MemberQuery("request-history", peers, reachable, this::writeOne);
+        this.batches = new MemberQuery("request-reports", peers, reachable, (request, _) -> receive(request));
+        this.pages = new MemberQuery("request-pages", peers, reachable, this::writePage);
+        this.single = new MemberQuery("request-chart", peers, reachable, this::writeOne);
     }
 
     synchronized void served(ServiceKey service, ServedReport report, boolean untried) {
@@ -93,6 +83,12 @@ public final class RequestHistory {
     public synchronized void called(ServiceKey application, ServiceKey service, CallCounts counts) {
         batch(service).call(counts, clock.instant());
         batch(application).use(service.name().value());
+        batch(application).callOf(service.name().value(), counts);
+    }
+
+    /** Counts the calls for which an application has found no instance of a service. */
+    public synchronized void foundNoInstance(ServiceKey application, ServiceKey service, CallCounts counts) {
+        batch(application).callOf(service.name().value(), counts);
     }
 
     /** Returns one that is never sent if there is no room. */
@@ -222,10 +218,15 @@ public final class RequestHistory {
         return Optional.ofNullable(services.get(service)).flatMap(one -> one.rate(clock.millis()));
     }
 
-    /** Returns the start of a service's last healthy minute before a time, or the epoch. Checks no access. */
-    public synchronized Instant lastHealthyMinute(ServiceKey service, Instant before) {
+    /** Checks no access. */
+    public synchronized RecentRequests recent(ServiceKey service) {
         ServiceRequests known = services.get(service);
-        return Instant.ofEpochMilli(known == null ? 0 : known.hour.lastHealthy(before.toEpochMilli()).orElse(0));
+        return known == null ? RecentRequests.NONE : known.recent(clock.millis());
+    }
+
+    /** Returns the namespaces in which requests fail. Checks no access. */
+    public synchronized Set<NamespaceName> namespacesWithFailures() {
+        return failing.stream().map(ServiceKey::namespace).collect(Collectors.toSet());
     }
 
     /** Returns whether an outage of a service has ended after a time. Checks no access. */
@@ -238,8 +239,19 @@ public final class RequestHistory {
     public synchronized Map<ServiceKey, ErrorRate> failing(NamespaceName namespace) {
         Map<ServiceKey, ErrorRate> found = new TreeMap<>(ORDER);
         failing.stream().filter(key -> key.namespace().equals(namespace))
+                .filter(key -> !isOneCallersWord(key))
                 .forEach(key -> rate(key).filter(ErrorRate::isFailing).ifPresent(rate -> found.put(key, rate)));
         return found;
+    }
+
+    /** One caller does not make a service fail that is serving its requests. */
+    private boolean isOneCallersWord(ServiceKey key) {
+        long now = clock.millis();
+        return Optional.ofNullable(services.get(key)).flatMap(one -> one.ownRate(now))
+                .filter(own -> !own.isFailing() && own.lastReport().plus(SERVING).isAfter(clock.instant())).isPresent()
+                && services.entrySet().stream().filter(one -> one.getKey().namespace().equals(key.namespace())
+                        && one.getValue().callsTo(key.name(), now).filter(ErrorRate::isFailing).isPresent())
+                        .count() < 2;
     }
 
     /** Checks no access. */

@@ -26,7 +26,6 @@ final class RequestLog {
     /** Limit (Canaries): Services by which one member judges a change of a shared item, first those with failures. */
     private static final int MAX_SERVICES = 100;
 
-    private static final int MAX_SUSPECTS = 100;
     private static final int TRIED = 5;
     private static final long RECENT = Duration.ofSeconds(10).toMillis();
 
@@ -145,7 +144,7 @@ final class RequestLog {
                 .filter(one -> now - one.getValue().lastFailure() < RECENT).map(Map.Entry::getKey)
                 .flatMap(cohort -> cohort.changed().stream()
                         .map(item -> new Change.Published(item, cohort.items().getOrDefault(item, 0L))))
-                .distinct().filter(wanted).limit(MAX_SUSPECTS).toList();
+                .distinct().filter(wanted).toList();
     }
 
     synchronized void expire(long now) {

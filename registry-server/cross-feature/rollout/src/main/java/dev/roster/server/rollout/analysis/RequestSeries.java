@@ -7,7 +7,6 @@ import dev.roster.server.store.ValueWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
@@ -85,12 +84,6 @@ final class RequestSeries {
 
     private LongStream slots() {
         return LongStream.rangeClosed(last - calls.length + 1, last);
-    }
-
-    /** Returns the start of the last whole slot before a time in which requests have succeeded. */
-    OptionalLong lastHealthy(long before) {
-        return slots().filter(slot -> slot < before / millis && ErrorWindow.isHealthy(at(slot)))
-                .map(slot -> slot * millis).max();
     }
 
     RequestChart chart(long now) {

@@ -28,7 +28,7 @@ record ServedReport(String instance, @Nullable String process, Cohort cohort, Du
     private static final int MAX_VERSION_CHARACTERS = 1024;
     private static final Duration MAX_PERIOD = Duration.ofMinutes(1);
 
-    /** Validates a request, and leaves out the items on whose delivery the caller may not report. */
+    /** Validates a request, and leaves out the items that the caller may not read. */
     static ServedReport of(Caller caller, RequestReportRequest request) {
         Duration period = request.period();
         if (period == null || period.isNegative()) {
@@ -45,8 +45,7 @@ record ServedReport(String instance, @Nullable String process, Cohort cohort, Du
             if (version == null || version < 0) {
                 throw new InvalidArgumentException("items", version, "the number of a version, or 0 for none");
             }
-            if (version > 0 && caller.may(Role.READER, item.place())
-                    && caller.rights().allowSomewhere(Role.APPLICATION, item.namespace(), null)) {
+            if (version > 0 && caller.may(Role.READER, item.place())) {
                 items.put(item, version);
                 if (last.contains(name)) {
                     changed.add(item);

@@ -100,7 +100,9 @@ public final class ServedRequests {
         log.add(caller.name(), service, report, clock.millis(), watched);
         history.served(service, report, report.counts().errors() + report.counts().timeouts() > 0
                 && log.isUntried(service, report.cohort(), clock.millis()));
-        return isWithinRate() && watched ? WHILE_WATCHED : OTHERWISE;
+        return isWithinRate() && (watched || Onset.of(report.counts(), clock.instant()) != null)
+                ? WHILE_WATCHED
+                : OTHERWISE;
     }
 
     private synchronized boolean isWithinRate() {

@@ -137,11 +137,13 @@ public final class CallStatistics {
                         CallCounts::plus);
             }
         }
-        called.forEach(samples::add);
+        called.forEach(
+                (service, versions) -> samples.add(caller.name(), application.name().value(), service, versions));
         // No version has failed in these, so they count for no canary.
         for (Reported one : withoutInstance) {
             if (caller.may(Role.READER, one.service().place())) {
                 byCaller.add(one.service(), application.name().value(), now, one.counts());
+                history.foundNoInstance(application, one.service(), one.counts());
                 missing.add(new MissingServices.Dependency(one.service(), application.name()));
             }
         }

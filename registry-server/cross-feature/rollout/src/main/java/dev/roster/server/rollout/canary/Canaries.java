@@ -67,7 +67,7 @@ public final class Canaries {
         CanaryState.Verdict verdict = state.verdict();
         if (verdict != null) {
             return status(view, plan, state, verdict.reason(), verdict.canary(), verdict.baseline(), List.of(),
-                    RollbackCause.of(view, state).map(cause -> new RolloutAnalysis("failed", cause, null, null))
+                    RollbackCause.of(view, state).map(cause -> new RolloutAnalysis("failed", cause, null, null, cause))
                             .orElse(null));
         }
         StepJudge.Judged judged = judge.judge(view, plan, state);

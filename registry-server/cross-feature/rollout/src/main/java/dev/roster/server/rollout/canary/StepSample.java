@@ -5,7 +5,7 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The calls of a canary's current step. Times are relative, so the members' clocks need not agree.
@@ -32,23 +32,17 @@ record StepSample(CallCounts canary, CallCounts baseline, CallCounts warm, Durat
                 age.compareTo(other.age) > 0 ? age : other.age, active || other.active);
     }
 
-    /** Writes the samples in the short form, and after all of them what that lacks. Records of 0.2.0 end before that part. */
-    static void write(List<StepSample> samples, ValueWriter writer) {
-        for (StepSample sample : samples) {
-            sample.canary.write(writer);
-            sample.baseline.write(writer);
-            writer.duration(sample.age).flag(sample.active);
-        }
-        samples.forEach(
-                sample -> List.of(sample.canary, sample.baseline, sample.warm).forEach(one -> one.writeAll(writer)));
+    static StepSample sum(Stream<StepSample> samples) {
+        return samples.reduce(EMPTY, StepSample::plus);
     }
 
-    static List<StepSample> read(int count, ValueReader reader) {
-        List<StepSample> samples = IntStream.range(0, count).mapToObj(_ -> new StepSample(CallCounts.read(reader),
-                CallCounts.read(reader), reader.duration("age"), reader.flag("active"))).toList();
-        return reader.atEnd()
-                ? samples
-                : samples.stream().map(one -> new StepSample(CallCounts.readAll(reader), CallCounts.readAll(reader),
-                        CallCounts.readAll(reader), one.age, one.active)).toList();
+    void write(ValueWriter writer) {
+        List.of(canary, baseline, warm).forEach(one -> one.writeAll(writer));
+        writer.duration(age).flag(active);
+    }
+
+    static StepSample read(ValueReader reader) {
+        return new StepSample(CallCounts.readAll(reader), CallCounts.readAll(reader), CallCounts.readAll(reader),
+                reader.duration("age"), reader.flag("active"));
     }
 }

@@ -19,12 +19,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Counts calls for the step that each canary is in, and sums the counts of all members. A step is identified by the
- * revision that began it, so any member can judge it. Holds one entry for each running canary. Thread-safe.
+ * revision that began it, so any member can judge it. Holds one entry for each running canary and caller. Thread-safe.
  */
 public final class StepSamples {
     /** After so long without a report, the new version no longer counts as being called. */
@@ -36,7 +37,10 @@ public final class StepSamples {
     /** Callers report every second, so this keeps only the last report of each. */
     private static final Duration BASELINE_BEFORE = Duration.ofMillis(900);
 
-    private final Map<Step, Tally> tallies = new ConcurrentHashMap<>();
+    /** Limit (Canaries): Callers whose reports on a canary are kept apart; further ones count as one. */
+    private static final int MAX_CALLERS = 50;
+
+    private final Map<Step, Map<String, Tally>> tallies = new ConcurrentHashMap<>();
     private final Store store;
     private final InstantSource clock;
     private final MemberQuery query;
@@ -45,24 +49,30 @@ public final class StepSamples {
     public StepSamples(Store store, Peers peers, Predicate<String> reachable, InstantSource clock) {
         this.store = store;
         this.clock = clock;
-        this.query = new MemberQuery("canary-samples", peers, reachable, (request, response) -> {
-            StepSample.write(IntStream.range(0, request.count("steps")).mapToObj(_ -> {
-                Tally tally = tallies.get(new Step(MemberQuery.readService(request), request.number("revision")));
-                return tally == null ? StepSample.EMPTY : tally.sample(clock.instant());
-            }).toList(), response);
+        this.query = new MemberQuery("canary-calls", peers, reachable, (request, response) -> {
+            for (int left = request.count("steps"); left > 0; left--) {
+                List<CallerSample> callers = tallies
+                        .getOrDefault(new Step(MemberQuery.readService(request), request.number("revision")), Map.of())
+                        .entrySet().stream().map(one -> one.getValue().sample(one.getKey(), clock.instant())).toList();
+                response.count(callers.size());
+                callers.forEach(one -> one.write(response));
+            }
         });
     }
 
     private record Step(ServiceKey service, long revision) {}
 
     /** Adds the calls of one report, by version. */
-    void add(ServiceKey service, Map<String, CallCounts> versions) {
+    void add(String user, String application, ServiceKey service, Map<String, CallCounts> versions) {
         ReadView view = store.view();
         CanaryState.find(view, service).filter(CanaryState::isRunning)
                 .filter(state -> state.by() == null || clock.instant().isAfter(state.since().plus(AFTER_RESTART)))
                 .ifPresent(state -> {
-                    Tally tally = tallies.computeIfAbsent(new Step(service, state.revision()),
-                            _ -> new Tally(RoutingItems
+                    Map<String, Tally> callers = tallies.computeIfAbsent(new Step(service, state.revision()),
+                            _ -> new ConcurrentHashMap<>());
+                    Tally tally = callers.computeIfAbsent(
+                            callers.size() < MAX_CALLERS || callers.containsKey(user) ? user : "",
+                            _ -> new Tally(application, RoutingItems
                                     .find(view, service).map(RoutingRules::canary).map(plan -> Limits.of(plan).warmUp())
                                     .orElse(Duration.ZERO)));
                     Change.Code change = state.change(view, tally.hasCalled(state.baseline(), versions.keySet()));
@@ -78,15 +88,16 @@ public final class StepSamples {
                 });
     }
 
-    /** Returns one sample for each canary, in order. */
-    MemberQuery.Responses<StepSample> gather(List<CanaryState> canaries) {
-        MemberQuery.Responses<List<StepSample>> members = query.ask(request -> {
+    /** Returns the samples of the callers of each canary, in order. */
+    MemberQuery.Responses<List<CallerSample>> gather(List<CanaryState> canaries) {
+        MemberQuery.Responses<List<List<CallerSample>>> members = query.ask(request -> {
             request.count(canaries.size());
             canaries.forEach(one -> MemberQuery.writeService(request, one.service()).number(one.revision()));
-        }, response -> StepSample.read(canaries.size(), response));
+        }, response -> canaries.stream().map(_ -> IntStream.range(0, response.count("callers"))
+                .mapToObj(_ -> CallerSample.read(response)).toList()).toList());
         return new MemberQuery.Responses<>(IntStream.range(0, canaries.size())
-                .mapToObj(i -> members.values().stream().map(all -> all.get(i)).reduce(StepSample.EMPTY,
-                        StepSample::plus))
+                .mapToObj(i -> List.copyOf(members.values().stream().flatMap(all -> all.get(i).stream())
+                        .collect(Collectors.toMap(CallerSample::user, one -> one, CallerSample::plus)).values()))
                 .toList(), members.unheard());
     }
 
@@ -96,6 +107,7 @@ public final class StepSamples {
     }
 
     private static final class Tally {
+        private final String application;
         private final Duration warmUp;
         private CallCounts canary = CallCounts.NONE;
         private CallCounts warm = CallCounts.NONE;
@@ -105,7 +117,8 @@ public final class StepSamples {
         private @Nullable Instant firstCanary;
         private Instant lastCanary = Instant.EPOCH;
 
-        Tally(Duration warmUp) {
+        Tally(String application, Duration warmUp) {
+            this.application = application;
             this.warmUp = warmUp;
         }
 
@@ -133,10 +146,10 @@ public final class StepSamples {
             baseline = baseline.plus(counts);
         }
 
-        synchronized StepSample sample(Instant now) {
-            return new StepSample(canary, baseline, warm,
+        synchronized CallerSample sample(String user, Instant now) {
+            return new CallerSample(user, application, new StepSample(canary, baseline, warm,
                     Duration.between(Objects.requireNonNullElse(firstCanary, now), now),
-                    now.isBefore(lastCanary.plus(IDLE)));
+                    now.isBefore(lastCanary.plus(IDLE))), Duration.between(lastCanary, now));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.server.rollout.watch;
 
+import dev.roster.server.config.BadVersions;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemKey;
@@ -14,6 +15,7 @@ import dev.roster.server.rollout.analysis.Evidence;
 import dev.roster.server.rollout.analysis.Judgement;
 import dev.roster.server.rollout.analysis.Limits;
 import dev.roster.server.rollout.analysis.ServedRequests;
+import dev.roster.server.rollout.cause.Causes;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.WritePriority;
 import dev.roster.server.store.Compare;
@@ -29,15 +31,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records the publications after which requests fail. Call {@link #round} about once a second on the leader, from one thread. */
+/** Records the publications with which requests began to fail. Call {@link #round} about once a second on the leader, from one thread. */
 public final class PublicationWatch {
     /** How long a publication that was undone automatically needs attention. */
     private static final Duration SHOWN_AFTER_UNDO = Duration.ofHours(1);
@@ -49,25 +53,31 @@ public final class PublicationWatch {
     private static final Duration ROTATION_LEAD = Duration.ofSeconds(10);
 
     private static final Duration RECHECK = Duration.ofSeconds(30);
-    private static final int MAX_RECHECKED = 1000;
     private static final Limits LIMITS = Limits.of(ServedRequests.WATCH_TIME);
     private static final Logger log = LoggerFactory.getLogger(PublicationWatch.class);
 
     private final Store store;
     private final ServedRequests requests;
+    private final Causes causes;
     private final AutomaticUndo undo;
     private final InstantSource clock;
+    /** Reports are merged as they age, which would hide that a publication had worked at first. */
+    private final Set<Map.Entry<Change.Published, ServiceKey>> cleared = new HashSet<>();
     private Instant nextRecheck = Instant.MIN;
 
-    public PublicationWatch(Store store, ServedRequests requests, AutomaticUndo undo, InstantSource clock) {
+    public PublicationWatch(Store store, ServedRequests requests, Causes causes, AutomaticUndo undo,
+            InstantSource clock) {
         this.store = store;
         this.requests = requests;
+        this.causes = causes;
         this.undo = undo;
         this.clock = clock;
     }
 
     public void round() {
-        for (Change.Published change : requests.suspects()) {
+        List<Change.Published> suspects = requests.suspects();
+        cleared.removeIf(one -> !suspects.contains(one.getKey()));
+        for (Change.Published change : suspects) {
             try {
                 examine(change);
             } catch (StoreException.StoreUnavailableException e) {
@@ -78,7 +88,7 @@ public final class PublicationWatch {
         }
         if (clock.instant().isAfter(nextRecheck)) {
             nextRecheck = clock.instant().plus(RECHECK);
-            store.view().read(Regression.ALL, MAX_RECHECKED).keys().stream()
+            store.view().read(Regression.ALL, Integer.MAX_VALUE).keys().stream()
                     .filter(stored -> isOver(Regression.read(stored)))
                     .forEach(stored -> commit(Compare.modifiedAt(stored.key(), stored.modified()),
                             new Operation.DeleteKeys(stored.key())));
@@ -96,15 +106,21 @@ public final class PublicationWatch {
         }
         evidence(view, change, version)
                 .filter(one -> one.getKey().namespace().equals(item.namespace()))
+                .filter(one -> !isCleared(change, one.getKey(), one.getValue()))
                 .map(one -> Map.entry(one.getKey(), Analysis.ofFailures(LIMITS, one.getValue())))
-                .filter(one -> one.getValue().failed())
-                .filter(one -> one.getValue().kind() == Judgement.Kind.FAILING_FROM_THE_START
-                        || rotationSince(view, one.getKey(), version.publishedAt()).isEmpty())
+                .filter(one -> one.getValue().kind().compareTo(Judgement.Kind.FAILING) > 0
+                        && causes.allowBlaming(one.getKey(), item, version.version()))
                 .max(Comparator.comparing(one -> one.getValue().kind()))
                 .ifPresent(worst -> record(view, item, version, worst.getKey(), worst.getValue()));
     }
 
-    /** Clients report the same version after a rotation, so its failures look like late ones of the publication. */
+    private boolean isCleared(Change.Published change, ServiceKey service, Evidence evidence) {
+        if (Analysis.beganLater(evidence)) {
+            cleared.add(Map.entry(change, service));
+        }
+        return cleared.contains(Map.entry(change, service));
+    }
+
     private Optional<Rotation> rotationSince(ReadView view, ServiceKey service, Instant time) {
         return requests.itemsOf(service).stream().flatMap(item -> Rotation.of(view, item))
                 .filter(rotation -> rotation.at().isAfter(time)).findFirst();
@@ -143,13 +159,14 @@ public final class PublicationWatch {
             result = judgement.kind() == Judgement.Kind.FAILING_FROM_THE_START
                     ? undo.attempt(view, item, version, service)
                     : new AutomaticUndo.Result(false,
-                            "The failures began some time after it, or are 4xx statuses, which may be intended");
+                            "The failures are 4xx statuses, which may be intended");
         }
         Regression regression = new Regression(item, version.version(), service.name(), clock.instant(),
                 judgement.message(), result.undone(), result.obstacle());
         Key key = Regression.key(item);
-        commit(Compare.unchanged(view, key),
-                new Operation.PutKey(key, regression.write()));
+        commit(Compare.unchanged(view, key), Stream.concat(Stream.of(new Operation.PutKey(key, regression.write())),
+                BadVersions.mark(view, item, version.version(), BadVersions.Reason.FAILED).stream())
+                .toArray(Operation[]::new));
         log.warn("Requests of {} fail after version {} of {}{}: {}", service, version.version(), item,
                 regression.undone() ? ", which is undone" : "", judgement.message());
     }
@@ -170,8 +187,8 @@ public final class PublicationWatch {
         return evidence != null && Analysis.hasRecovered(LIMITS, evidence);
     }
 
-    private void commit(Compare unchanged, Operation operation) {
+    private void commit(Compare unchanged, Operation... operations) {
         var _ = AuditContext.asStep(AutomaticUndo.SELF, WritePriority.INCIDENT,
-                () -> Outcome.await(store.commit(Txn.when(List.of(unchanged), operation))));
+                () -> Outcome.await(store.commit(Txn.when(List.of(unchanged), operations))));
     }
 }

@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.api.canary.CanaryReason;
 import dev.roster.routing.CanaryPlan;
 import dev.roster.server.rollout.analysis.CallCounts;
-import dev.roster.server.store.ValueReader;
-import dev.roster.server.store.ValueWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,20 +86,6 @@ class CanaryAnalysisTest {
         StepSample sample = new StepSample(counts(200, 0, 1330), counts(200, 0, 730), Duration.ofMinutes(5), true);
 
         assertThat(CanaryAnalysis.judge(strict, sample, true).reason()).isEqualTo(CanaryReason.INCONCLUSIVE);
-    }
-
-    @Test
-    void aSampleKeepsTheFormOfTheLastRelease() {
-        StepSample sample = new StepSample(counts(3, 1, 1), counts(4, 0, 1), Duration.ofSeconds(1), true);
-        ValueWriter released = new ValueWriter(1);
-        IntStream.range(0, 2).forEach(_ -> released.number(1).count(1).number(3).number(0).count(1).number(4)
-                .duration(Duration.ofSeconds(1)).flag(true));
-        ValueWriter today = new ValueWriter(1);
-        StepSample.write(List.of(sample, sample), today);
-
-        assertThat(today.toBytes()).startsWith(released.toBytes());
-        assertThat(StepSample.read(2, new ValueReader(released.toBytes(), 1))).extracting(one -> one.canary().errors())
-                .containsExactly(1L, 1L);
     }
 
     /** One second of 100 calls, 5 of them to the canary. */

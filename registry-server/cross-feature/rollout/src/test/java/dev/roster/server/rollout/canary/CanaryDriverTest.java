@@ -16,9 +16,13 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.history.Decision;
+import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.RegistryView;
+import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceDefinition;
 import dev.roster.server.registry.ServiceDefinitions;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
@@ -35,6 +39,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +54,9 @@ class CanaryDriverTest extends TwoMembers {
 
     @BeforeEach
     void start() {
+        new ServiceCatalog(local.store, local.clock, new Random(2)).register(EDITOR,
+                new InstanceKey(ORDERS, new InstanceId("2")),
+                new Registration("127.0.0.1", 81, false, Duration.ofHours(1), null, Map.of("version", "2")));
         publish(PLAN);
     }
 
@@ -71,6 +79,8 @@ class CanaryDriverTest extends TwoMembers {
         publish("rules: []");
         assertThat(local.store.view().count(CanaryState.ALL)).isZero();
         assertThat(share()).isEqualTo("none");
+        new ServiceCatalog(local.store, local.clock, new Random(2)).deregister(EDITOR,
+                new InstanceKey(ORDERS, new InstanceId("2")));
         for (int i = 0; i < 25; i++) {
             local.pass(Duration.ofSeconds(30));
             a.driver.round();

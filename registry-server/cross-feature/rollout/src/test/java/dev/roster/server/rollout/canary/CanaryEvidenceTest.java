@@ -158,6 +158,44 @@ class CanaryEvidenceTest extends Deployments {
     }
 
     @Test
+    void oneCallerThatTheInstancesContradictOnlyHoldsTheStepAndTwoRollItBack() {
+        publish("canary: {version: '2', steps: [40], interval: 10s}");
+        run(30, _ -> {
+            a.serve("1", 1, 50, 0, 1);
+            b.serve("2", 1, 50, 0, 1);
+            b.reportAs("billing", 20, 20);
+        });
+        assertThat(status().phase()).isEqualTo(CanaryPhase.RUNNING);
+        assertThat(status().analysis().doubt()).startsWith("Only billing reports this");
+
+        run(1, _ -> a.reportAs("gateway", 20, 20));
+
+        assertThat(status().phase()).isEqualTo(CanaryPhase.ROLLED_BACK);
+    }
+
+    @Test
+    void oneCallersSuccessesDoNotOutweighTheFailuresOfAnother() {
+        publish("canary: {version: '2', steps: [40], interval: 10s}");
+        run(30, _ -> {
+            a.reportAs("billing", 20_000, 0);
+            b.reportAs("gateway", 50, 50);
+        });
+
+        assertThat(status().phase()).isEqualTo(CanaryPhase.RUNNING);
+    }
+
+    @Test
+    void callersDoNotPassAVersionThatHasNotServedTheirCalls() {
+        publish("canary: {version: '2', steps: [40], interval: 10s}");
+        run(30, _ -> {
+            a.serve("1", 1, 50, 0, 1);
+            b.reportAs("billing", 1000, 0);
+        });
+
+        assertThat(status().reason()).isEqualTo(CanaryReason.TOO_FEW_CALLS);
+    }
+
+    @Test
     void callersJudgeTheLatencyOfFewRequests() {
         publish("canary: {version: '2', steps: [40], interval: 10s, min-calls: 10}");
         run(30, _ -> {

@@ -36,6 +36,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,9 @@ class GrayEvidenceTest extends TwoMembers {
             SecretVault.closed(local.store, local.clock), Upstream.NONE, null, new PlannedGrayReleases(reports));
     private final GrayReleases grays = new GrayReleases(local.store, releases,
             new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
-    private final GrayAnalysis analysis = new GrayAnalysis(local.store, a.served, reports, queries, stalls,
+    private String faulty;
+    private final GrayAnalysis analysis = new GrayAnalysis(local.store, a.served, _ -> Optional.ofNullable(faulty),
+            queries, stalls,
             local.clock);
     private final GrayDriver driver = new GrayDriver(grays, reports, analysis, local.clock, new AuditLog(), meters);
 
@@ -83,7 +86,8 @@ class GrayEvidenceTest extends TwoMembers {
     @Test
     void withoutRequestsItIsNotJudgedAndStillFinishes() {
         run(10, 0, 0);
-        assertThat(status().verdict() + ": " + status().message()).isEqualTo("not_judged: No requests");
+        assertThat(status().verdict() + ": " + status().message())
+                .isEqualTo("not_judged: No client reports on this item, so the bake time alone decides");
         run(15, 0, 0);
 
         assertThat(release().status()).isEqualTo(Status.PROMOTED);
@@ -127,6 +131,50 @@ class GrayEvidenceTest extends TwoMembers {
         prometheus = (_, _) -> 0;
         run(10, 25, 0);
         assertThat(release().status()).isEqualTo(Status.PROMOTED);
+    }
+
+    @Test
+    void theOutageOfADependencyOnlyHoldsTheReleaseOfASingleInstance() {
+        run(2, 25, 0);
+        faulty = "inventory";
+        for (int second = 0; second < 15; second++) {
+            b.serve("1", 2, 25, second < 6 ? 0 : 25, 1);
+            run(1, 0, 0);
+        }
+        assertThat(status().verdict()).isEqualTo("suspect");
+
+        faulty = null;
+        run(1, 0, 0);
+
+        assertThat(release().status()).isEqualTo(Status.ROLLED_BACK);
+    }
+
+    @Test
+    void aDataQueryWithoutASeriesHoldsIt() {
+        new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0,
+                new RolloutPolicy(false, 0, false, false, Duration.ofMinutes(1), List.of(), "lag > 5", "lag", 0));
+        prometheus = (_, _) -> 0;
+        run(40, 25, 0);
+        assertThat(status().message()).endsWith("so the data is missing");
+
+        prometheus = (query, _) -> query.equals("lag") ? 1 : 0;
+        run(10, 25, 0);
+
+        assertThat(release().status()).isEqualTo(Status.PROMOTED);
+    }
+
+    @Test
+    void theRejectionOfAMereReaderDecidesNothing() {
+        ClientReport rejection = new ClientReport(SHOP, new ClientName("one"), "orders", false,
+                List.of(new ItemReport(ITEM.name(), 2, 1, List.of(new ClientReport.BindingError("size", "is 0")))));
+        reports.add(Callers.of(Role.READER), rejection);
+        run(3, 25, 0);
+        assertThat(release().status()).isEqualTo(Status.RUNNING);
+
+        reports.add(Callers.of(Role.APPLICATION), rejection);
+        run(1, 25, 0);
+
+        assertThat(release().status()).isEqualTo(Status.ROLLED_BACK);
     }
 
     @Test
@@ -174,7 +222,8 @@ class GrayEvidenceTest extends TwoMembers {
     private void publishByDefaultPlan(int bakeSeconds) {
         grays.abort(EDITOR, ITEM, 2, 1, null);
         new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0, new RolloutPolicy(false, 0, false, false,
-                Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofSeconds(bakeSeconds))), null, 0));
+                Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofSeconds(bakeSeconds))), null, null,
+                0));
         releases.publish(EDITOR, ITEM, new Publication(DocumentFormat.YAML, "size: 5", null),
                 new Expectation.Version(1));
     }
@@ -193,6 +242,6 @@ class GrayEvidenceTest extends TwoMembers {
     }
 
     private RolloutAnalysis status() {
-        return analysis.of(EDITOR, release(), grays.count(release()), release().stepSince());
+        return analysis.of(EDITOR, grays.trial(release()));
     }
 }

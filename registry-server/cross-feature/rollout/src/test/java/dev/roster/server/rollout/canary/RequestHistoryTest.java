@@ -2,12 +2,17 @@ package dev.roster.server.rollout.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.api.canary.CallReportRequest;
+import dev.roster.api.canary.CallReportRequest.CallCountRequest;
 import dev.roster.api.canary.CallSummary;
 import dev.roster.api.rollout.RequestReportRequest;
 import dev.roster.server.fixture.Callers;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.Role;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +33,7 @@ class RequestHistoryTest extends TwoMembers {
     }
 
     private Instant onset(Member member) {
-        return member.history.failing(SHOP).get(ORDERS).onset().at();
+        return member.history.failing(SHOP).get(ORDERS).onset();
     }
 
     @Test
@@ -69,6 +74,10 @@ class RequestHistoryTest extends TwoMembers {
         serve(a, 1, 0);
 
         assertThat(a.history.charts(EDITOR, ORDERS).day().points()).contains(new CallSummary(100, 40, 8));
+        assertThat(a.history.failing(SHOP)).as("the word of one caller").isEmpty();
+        b.statistics.report(EDITOR, new ServiceKey(SHOP, new ServiceName("app")),
+                new CallReportRequest(List.of(new CallCountRequest("orders", "1", 40, List.of(90)))));
+        b.history.send();
         assertThat(a.history.failing(SHOP)).containsOnlyKeys(ORDERS);
         assertThat(a.history.uses(WEB).services()).containsExactly(ORDERS);
     }

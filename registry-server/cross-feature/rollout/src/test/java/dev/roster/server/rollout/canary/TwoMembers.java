@@ -13,6 +13,8 @@ import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.health.HealthSurvey;
+import dev.roster.server.registry.health.InstanceHistory;
+import dev.roster.server.registry.health.LostConnections;
 import dev.roster.server.registry.health.MissingServices;
 import dev.roster.server.registry.name.InstanceId;
 import dev.roster.server.registry.name.InstanceKey;
@@ -50,16 +52,20 @@ abstract class TwoMembers {
     private final Map<String, UnaryOperator<byte[]>> handlers = new HashMap<>();
 
     final LocalStore local = new LocalStore();
+    final LostConnections lost = new LostConnections(local.clock);
+    final InstanceHistory instances = new InstanceHistory(local.store, local.clock);
     final Stalls stalls = new Stalls(local.clock);
     final Set<String> down = new HashSet<>();
     MetricQueries.Source prometheus = MetricQueries.NO_SOURCE;
-    final MetricQueries queries = new MetricQueries((query, at) -> prometheus.count(query, at), local.clock,
+    final MetricQueries queries = new MetricQueries((query, at) -> prometheus.count(query, at), Duration.ZERO,
+            local.clock,
             Runnable::run);
     final Member a = new Member("a", "b");
     final Member b = new Member("b", "a");
 
     @BeforeEach
     void registerOrders() {
+        instances.follow();
         new ServiceCatalog(local.store, local.clock, new Random(1)).register(EDITOR,
                 new InstanceKey(ORDERS, new InstanceId("1")),
                 new Registration("127.0.0.1", 80, false, Duration.ofHours(1), null, Map.of()));
@@ -79,12 +85,12 @@ abstract class TwoMembers {
     void policy(int minRequests, boolean waitForCapacity, boolean manualPromotion) {
         new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0,
                 new RolloutPolicy(false, minRequests, waitForCapacity, manualPromotion, Duration.ofMinutes(1),
-                        List.of(), null, 0));
+                        List.of(), null, null, 0));
     }
 
     void query(String query) {
         new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0,
-                new RolloutPolicy(false, 0, false, false, Duration.ofMinutes(1), List.of(), query, 0));
+                new RolloutPolicy(false, 0, false, false, Duration.ofMinutes(1), List.of(), query, null, 0));
     }
 
     final class Member {
@@ -101,7 +107,7 @@ abstract class TwoMembers {
             Peers peers = new DirectPeers(self, Set.of(other), handlers);
             StepSamples samples = new StepSamples(local.store, peers, id -> !down.contains(id), local.clock);
             MissingServices missing = new MissingServices(local.clock);
-            survey = new HealthSurvey(local.store, missing);
+            survey = new HealthSurvey(local.store, missing, lost);
             exchange = new MissingServiceExchange(missing, peers, id -> !down.contains(id));
             history = new RequestHistory(peers, id -> !down.contains(id), local.clock);
             statistics = new CallStatistics(local.store, history, samples, exchange, peers, id -> !down.contains(id),
@@ -109,7 +115,7 @@ abstract class TwoMembers {
             served = new ServedRequests(local.store, history, CanaryState::runs, peers, id -> !down.contains(id),
                     local.clock);
             returns = new InstanceReturns(local.store, local.clock);
-            StepJudge judge = new StepJudge(samples, served, returns, queries, local.clock);
+            StepJudge judge = new StepJudge(samples, served, returns, lost, instances, queries, local.clock);
             canaries = new Canaries(local.store, judge, local.clock);
             driver = new CanaryDriver(local.store, canaries, judge, stalls, local.clock, new AuditLog(),
                     new SimpleMeterRegistry());
@@ -121,6 +127,14 @@ abstract class TwoMembers {
                     new RequestReportRequest(version + "-" + itemVersion, null, version,
                             Map.of("shop/orders", itemVersion), null, Duration.ofSeconds(1), errors, 0, 0, 0,
                             latencies(requests, millis)));
+        }
+
+        /** Reports calls of both versions, with a token of the calling application. */
+        void reportAs(String application, int calls, int errorsOfVersion2) {
+            statistics.report(new Caller(application, Role.APPLICATION, Caller.Means.TOKEN, "", null),
+                    new ServiceKey(SHOP, new ServiceName(application)),
+                    new CallReportRequest(List.of(new CallCountRequest("orders", "1", 0, List.of(calls)),
+                            new CallCountRequest("orders", "2", errorsOfVersion2, List.of(calls)))));
         }
 
         void report(String version, int calls, int errors) {

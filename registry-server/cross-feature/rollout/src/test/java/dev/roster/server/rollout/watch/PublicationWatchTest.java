@@ -18,6 +18,7 @@ import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.undo.Undos;
@@ -25,10 +26,14 @@ import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.fixture.MemorySecretStore;
 import dev.roster.server.fixture.Vaults;
+import dev.roster.server.registry.health.InstanceHistory;
+import dev.roster.server.registry.health.LostConnections;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.rollout.analysis.ServedRequests;
+import dev.roster.server.rollout.cause.Cause;
+import dev.roster.server.rollout.cause.Causes;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -68,7 +73,10 @@ class PublicationWatchTest {
     private final ServedRequests served = new ServedRequests(local.store,
             history, (_, _) -> false, new NoPeers(), _ -> true,
             local.clock);
-    private final PublicationWatch watch = new PublicationWatch(local.store, served, new AutomaticUndo(
+    private final Causes causes = new Causes(local.store, history,
+            new DeliveryReports(local.store, "a", local.clock, new SimpleMeterRegistry()),
+            new InstanceHistory(local.store, local.clock), new LostConnections(local.clock), local.clock);
+    private final PublicationWatch watch = new PublicationWatch(local.store, served, causes, new AutomaticUndo(
             new Undos(local.store, releases, new ChangeSets(local.store, local.clock),
                     local.clock)::revertAutomatically,
             new AuditLog()), local.clock);
@@ -106,7 +114,7 @@ class PublicationWatchTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void lateFailuresAreNotThoseOfAPublicationIfARotationCameBetween(boolean rotated) {
+    void lateFailuresAreNotThoseOfAPublication(boolean rotated) {
         remote.bind(local, vault, SHOP, null, "*", "db");
         remote.rotate(local, vault, "db", "first");
         publish("application", "password: '{vault}db#password'");
@@ -116,7 +124,9 @@ class PublicationWatchTest {
         remote.rotate(local, vault, "db", rotated ? "second" : "first");
         run(20, 50);
 
-        assertThat(open()).hasSize(rotated ? 0 : 1);
+        assertThat(open()).isEmpty();
+        assertThat(causes.all()).singleElement().extracting(one -> one.cause().kind())
+                .isEqualTo(rotated ? Cause.Kind.ROTATION : Cause.Kind.UNKNOWN);
     }
 
     @ParameterizedTest
@@ -271,12 +281,14 @@ class PublicationWatchTest {
     }
 
     @Test
-    void keepsAChangeThatWorkedAtFirst() {
+    void doesNotBlameAChangeThatWorkedAtFirst() {
         automaticUndo();
         publish("orders", "size: 11");
-        run(30, 0);
+        run(5, 0);
+        run(120, 50);
 
-        assertKept("The failures began some time after it");
+        assertThat(open()).isEmpty();
+        assertThat(content("orders")).isEqualTo("size: 11");
     }
 
     @Test
@@ -311,7 +323,8 @@ class PublicationWatchTest {
     }
 
     private void automaticUndo() {
-        rules.set(ADMIN, SHOP, 0, new RolloutPolicy(true, 0, false, false, Duration.ofMinutes(1), List.of(), null, 0));
+        rules.set(ADMIN, SHOP, 0,
+                new RolloutPolicy(true, 0, false, false, Duration.ofMinutes(1), List.of(), null, null, 0));
     }
 
     @Test
