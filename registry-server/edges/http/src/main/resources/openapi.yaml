@@ -4485,13 +4485,13 @@ paths:
                 total: 1
                 inNeed: 1
                 counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0, explained: 0}
                 findings:
                   - {namespace: production, name: orders, concern: {kind: down, instances: 1, total: 3, detail: '', shared: [], text: 1 of 3 instances is down}}
                 namespaces:
                   - name: production
                     counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0}
+                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0, explained: 0}
                     servicesDown: 1
                     requiredApprovals: 2
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -4527,7 +4527,7 @@ paths:
                 namespace: default
                 revision: 42
                 counts: {services: 302, servicesInNeed: 0, instances: 1556, healthyInstances: 1555, items: 84, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0, explained: 0}
                 services: []
                 items: []
                 changeSets: []
@@ -5194,10 +5194,12 @@ paths:
       description: |
         Of all items of the namespace that the application follows, in place of its report before. A report counts for three
         minutes: repeat it every minute, and at once after a change. Kept in memory by the member that gets it, which takes 5,000
-        of them in a second and rejects more with 503. Role application.
+        of them in a second and rejects more with 503. Role reader for each item. A report counts toward the verdict on a gray release if
+        the caller has the role application in the namespace, or is a registered instance of another.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/client'
+        - {name: Prefer, in: header, description: 'return=representation, to learn when the next report is due', schema: {type: string}}
       requestBody:
         required: true
         content:
@@ -5217,6 +5219,14 @@ paths:
               service: orders
               instance: '10.0.0.7:8080'
       responses:
+        '200':
+          description: It is kept. A step of a gray release advances only on a report from after its bake time
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RequestReportResult'}
+              example: {interval: PT1M}
         '204':
           description: It is kept
           headers:
@@ -10085,8 +10095,9 @@ components:
       properties:
         verdict: {type: string, description: 'not_judged, healthy, suspect or failed; later releases may add others'}
         message: {type: string, description: 'The evidence, or what is missing, in English'}
-        waitingFor: {type: string, description: 'requests, capacity, metrics or approval, if the rollout policy holds the step; resume for a paused canary; other_items if another item of the change is not ready; turn until the default plan has selected instances'}
+        waitingFor: {type: string, description: 'requests, capacity, metrics or approval, if the rollout policy holds the step; clients until a running client reports that it uses the version; resume for a paused canary; other_items if another item of the change is not ready; turn until the default plan has selected instances'}
         deadline: {type: string, format: date-time, description: When the step counts as stalled; absent if it does not advance by itself}
+        doubt: {type: string, description: 'Why a user should think again before promoting it by hand, in English; absent if nothing speaks against that'}
     RolloutSettings:
       type: object
       required: [automaticUndo, minRequests, waitForCapacity, manualPromotion, deadline, defaultSteps, number]
@@ -10098,6 +10109,7 @@ components:
         deadline: {type: string, format: duration}
         defaultSteps: {type: array, items: {$ref: '#/components/schemas/RolloutStep'}}
         query: {type: string}
+        dataQuery: {type: string}
         number: {type: integer, format: int64, description: '0 for the defaults, incremented on each update'}
     RolloutSettingsRequest:
       type: object
@@ -10110,6 +10122,7 @@ components:
         deadline: {type: string, format: duration, default: PT30M, description: How long a step may be overdue before a notification is sent}
         defaultSteps: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/RolloutStep'}, description: The steps in which every change is released}
         query: {type: string, maxLength: 2000, description: The PromQL expression that fails a rollout by returning a series}
+        dataQuery: {type: string, maxLength: 2000, description: The PromQL expression that must return a series before a step advances}
     RolloutStep:
       type: object
       properties:
@@ -10660,6 +10673,7 @@ components:
         tokens: {type: array, items: {$ref: '#/components/schemas/ExpiringToken'}, description: 'Tokens that are in use and about to expire, the next first'}
         stores: {type: array, items: {$ref: '#/components/schemas/FailingStore'}, description: 'Secret stores that fail, the oldest failure first'}
         gitFailure: {$ref: '#/components/schemas/GitFailure', description: 'Why the namespace is not in sync with its Git branch; absent if an owner or application was asked for'}
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: 'What needs attention, the worst first, with one finding for each incident'}
     FailingStore:
       type: object
       description: A secret store from which references cannot be refreshed, as far as the caller may read their items
@@ -10719,7 +10733,7 @@ components:
         requiredApprovals: {type: integer, format: int32, description: 'Approvals that a publication needs, 0 for none; absent if the caller may read no items'}
     OverviewCounts:
       type: object
-      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, failingServices, rollbacks, expiringTokens, failingStores, failingGitSources]
+      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, failingServices, rollbacks, expiringTokens, failingStores, failingGitSources, explained]
       properties:
         services: {type: integer, format: int32, description: 'All services'}
         servicesInNeed: {type: integer, format: int32, description: 'Services that need attention'}
@@ -10741,6 +10755,7 @@ components:
         expiringTokens: {type: integer, format: int32, description: 'Applications that use a token that is about to expire'}
         failingStores: {type: integer, format: int32, description: 'Secret stores from which references cannot be refreshed'}
         failingGitSources: {type: integer, format: int32, description: 'Namespaces that are not in sync with their Git branch, also if a commit waits for confirmation'}
+        explained: {type: integer, format: int32, description: 'The failing services, services in need and rollbacks that are part of the finding about another service'}
     Activity:
       type: object
       description: 'A page of the timeline'
@@ -10807,8 +10822,27 @@ components:
         since: {type: string, format: date-time, description: 'When the first failures were reported'}
         errorPercent: {type: number, format: double, description: 'The share of its latest requests that have failed'}
         errorPercentBefore: {type: number, format: double, description: 'The share before; absent if it had no requests'}
-        lastChanges: {type: array, items: {$ref: '#/components/schemas/ActivityEntry'}, description: 'The last change that reached it or a dependency shortly before, and those within three seconds of that; they need not be the cause. Empty if the caller may not read all of them'}
+        lastChanges: {type: array, items: {$ref: '#/components/schemas/ActivityEntry'}, description: 'The publications that the evidence points to; empty unless the cause is a change'}
         undone: {type: boolean, description: 'Whether all of them have been undone since'}
+        message: {type: string, description: 'The failure and its cause, in English'}
+        calls: {type: array, items: {type: string}, description: 'The chain of services whose calls fail, from the one that it calls to the one with the cause'}
+        callErrorPercent: {type: number, format: double, description: 'The share of its latest calls to the first of these that have failed; absent if it has reported none'}
+        cause: {$ref: '#/components/schemas/FailureCause'}
+        alsoFailing: {type: array, items: {type: string}, description: 'In a finding, the other services that fail for that cause'}
+        recentChanges: {type: array, items: {$ref: '#/components/schemas/ActivityEntry'}, description: 'The last changes before it, if the cause is not known; nothing points to them'}
+    FailureCause:
+      type: object
+      description: 'The most likely cause of failing requests'
+      required: [kind, service, instances]
+      properties:
+        kind: {type: string, description: 'change, gray_release, canary, deployment, rotation, maintenance, drain, crash, stop, unhealthy, no_instance, health_indicator, instance, unreachable, unknown, or hidden if the caller may not read it; later releases may add others'}
+        service: {type: string, description: 'Where it is'}
+        at: {type: string, format: date-time, description: 'When it happened; absent if that is not known'}
+        item: {type: string, description: 'That of a gray release or rotation'}
+        subject: {type: string, description: 'The version of a gray release, canary or deployment, the host in maintenance, or the health check'}
+        instances: {type: array, items: {type: string}, description: 'Those that fail or were lost; empty if the service has lost its last one'}
+        by: {type: string, description: 'The operator who drained them or began the maintenance'}
+        evidence: {type: string, description: 'In English'}
     RequestCharts:
       type: object
       description: 'The requests that a service has served, as its instances or its callers report them'
@@ -11023,6 +11057,7 @@ components:
         hints: {type: array, items: {$ref: '#/components/schemas/ConfigHint'}, description: Text that Spring applications may interpret unexpectedly; absent if there is none}
         staged: {type: boolean, description: 'True if the default plan releases it in steps, as the gray release of this version; otherwise absent'}
         kept: {type: array, items: {$ref: '#/components/schemas/UndoNote'}, description: The secrets and disabled flags that stay as they are}
+        warning: {type: string, description: 'In English, if a rollback brings back values that were rejected, failed or undone'}
     ConfigSummary:
       type: object
       required: [namespace, name, format, version, contentHash, publishedAt, publishedBy]
@@ -11155,6 +11190,7 @@ components:
         deleted: {type: boolean}
         before: {type: string}
         after: {type: string}
+        warning: {type: string, description: 'In English, if it brings back values that were rejected, failed or undone'}
     ClientRejection:
       type: object
       description: Running clients that will reject a document. Reported for the first 200 items of a preview

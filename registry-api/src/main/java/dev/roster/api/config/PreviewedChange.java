@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param deleted whether it is deleted
  * @param before its current document
  * @param after its new document
+ * @param warning in English, if it brings back values that were rejected, failed or undone
  */
 public record PreviewedChange(String name, @Nullable Long baseVersion, @Nullable Long version, boolean deleted,
-        @Nullable String before, @Nullable String after) {}
+        @Nullable String before, @Nullable String after, @Nullable String warning) {}

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Something that needs attention. One of concern, item, change set, lock, regression, failure, rollback, token, store and Git failure is
- * set; a failure may also have a regression.
+ * set; a failure may also have a regression or a rollback.
  *
  * @param namespace its namespace
  * @param name the name of the service, item, lock, store or application, or the title of the change set; "Git" for a Git failure
@@ -59,10 +59,11 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
                 null, null);
     }
 
-    /** Returns the finding about failing requests, with that of the regressions which is about the same outage. */
-    public static Finding of(String namespace, RequestFailure failure, List<ChangeRegression> regressions) {
+    /** Returns the finding about failing requests, with the regression and the rollback that are about the same outage. */
+    public static Finding of(String namespace, RequestFailure failure, List<ChangeRegression> regressions,
+            @Nullable RolloutEvent rollback) {
         return new Finding(namespace, failure.service(), null, null, null, null, null, regressions.stream()
-                .filter(failure::includes).findFirst().orElse(null), failure, null, null, null, null);
+                .filter(failure::includes).findFirst().orElse(null), failure, rollback, null, null, null);
     }
 
     /** Returns the finding about a rollout. */

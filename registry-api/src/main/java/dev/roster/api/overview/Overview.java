@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param stores secret stores that fail, the oldest failure first
  * @param gitFailure why the namespace is not in sync with its Git branch; null if it is or has none, or if an owner or
  *     application was asked for
+ * @param findings what needs attention, the worst first, with one finding for each incident
  */
 public record Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
         List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
@@ -44,7 +45,8 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
         @Nullable List<AdoptionSummary> ineffectiveItems, @Nullable List<ChangeRegression> regressions,
         @Nullable List<RequestFailure> failures, @Nullable List<RolloutEvent> rollbacks,
         @Nullable ApplicationStatus application, @Nullable List<ExpiringToken> tokens,
-        @Nullable List<FailingStore> stores, @Nullable GitFailure gitFailure) {
+        @Nullable List<FailingStore> stores, @Nullable GitFailure gitFailure,
+        @Nullable List<Finding> findings) {
     public Overview {
         services = List.copyOf(services);
         items = List.copyOf(items);

@@ -24,16 +24,18 @@ package dev.roster.api.overview;
  * @param expiringTokens applications that use a token that is about to expire
  * @param failingStores secret stores from which references cannot be refreshed
  * @param failingGitSources namespaces that are not in sync with their Git branch
+ * @param explained the failing services, services in need and rollbacks that are part of the finding about another service
  */
 public record OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
         int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
         int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions,
-        int failingServices, int rollbacks, int expiringTokens, int failingStores, int failingGitSources) {
+        int failingServices, int rollbacks, int expiringTokens, int failingStores, int failingGitSources,
+        int explained) {
 
     /** Returns how many {@linkplain Finding findings} need attention. */
     public int attention() {
         return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions
-                + failingServices + rollbacks + expiringTokens + failingStores + failingGitSources;
+                + failingServices + rollbacks + expiringTokens + failingStores + failingGitSources - explained;
     }
 
     /** Returns how many change sets and gray releases are in progress. */

@@ -12,12 +12,20 @@ import org.jspecify.annotations.Nullable;
  * @param since when the first failures were reported
  * @param errorPercent the share of its latest requests that have failed
  * @param errorPercentBefore the share before; null if it had no requests
- * @param lastChanges the last change that reached it or a dependency shortly before, and those within three seconds of that;
- *     they need not be the cause. Empty if the caller may not read all of them
+ * @param lastChanges the publications that the evidence points to; empty unless the cause is a change
+
  * @param undone whether all of them have been undone since
+ * @param message the failure and its cause, in English
+ * @param calls the chain of services whose calls fail, from the one that it calls to the one with the cause
+ * @param callErrorPercent the share of its latest calls to the first of these that have failed; null if it has reported none
+ * @param cause its most likely cause
+ * @param alsoFailing in a finding, the other services that fail for that cause
+ * @param recentChanges the last changes before it, if the cause is not known; nothing points to them
  */
 public record RequestFailure(String service, Instant since, double errorPercent, @Nullable Double errorPercentBefore,
-        List<ActivityEntry> lastChanges, boolean undone) {
+        List<ActivityEntry> lastChanges, boolean undone, @Nullable String message,
+        @Nullable List<String> calls, @Nullable Double callErrorPercent, @Nullable FailureCause cause,
+        @Nullable List<String> alsoFailing, @Nullable List<ActivityEntry> recentChanges) {
 
     public RequestFailure {
         lastChanges = List.copyOf(lastChanges);

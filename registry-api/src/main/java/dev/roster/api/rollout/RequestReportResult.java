@@ -3,7 +3,7 @@ package dev.roster.api.rollout;
 import java.time.Duration;
 
 /**
- * The response to a report of served requests.
+ * The response to a report of served requests or of configuration.
  *
  * @param interval when the next report is due; short while a change of the service is being judged
  */

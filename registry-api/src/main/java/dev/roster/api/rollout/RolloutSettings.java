@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param deadline how long a step may be overdue before a notification is sent
  * @param defaultSteps the steps in which every change is released; empty if changes reach all clients at once
  * @param query the PromQL expression that fails a rollout by returning a series; null for none
+ * @param dataQuery the expression that must return a series before a step advances; null for none
  * @param number 0 for the defaults, incremented on each update
  */
 public record RolloutSettings(boolean automaticUndo, int minRequests, boolean waitForCapacity, boolean manualPromotion,
-        Duration deadline, List<RolloutStep> defaultSteps, @Nullable String query, long number) {}
+        Duration deadline, List<RolloutStep> defaultSteps, @Nullable String query, @Nullable String dataQuery,
+        long number) {}

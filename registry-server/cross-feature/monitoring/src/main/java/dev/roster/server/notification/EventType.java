@@ -11,6 +11,8 @@ public enum EventType {
     SERVICE_UNHEALTHY("service.unhealthy"),
     /** Such a service has had one again for a while. */
     SERVICE_RECOVERED("service.recovered"),
+    /** The requests of a service have been failing for a while. Sent once for all services with the same cause. */
+    SERVICE_FAILING("service.failing"),
     /** A gray release was rolled back, automatically or by a user. */
     GRAY_RELEASE_ROLLED_BACK("gray_release.rolled_back"),
     /** A canary was rolled back, automatically or by a user. */

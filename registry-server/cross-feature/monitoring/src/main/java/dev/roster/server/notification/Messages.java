@@ -55,6 +55,7 @@ final class Messages {
         return counts.entrySet().stream().map(count -> switch (count.getKey()) {
             case SERVICE_UNHEALTHY -> "services without a healthy instance: ";
             case SERVICE_RECOVERED -> "services that have one again: ";
+            case SERVICE_FAILING -> "incidents with failing requests: ";
             case CANARY_ROLLED_BACK -> "canaries that were rolled back: ";
             case GRAY_RELEASE_ROLLED_BACK -> "gray releases that went back: ";
             case ROLLOUT_PROGRESSED -> "steps of rollouts: ";

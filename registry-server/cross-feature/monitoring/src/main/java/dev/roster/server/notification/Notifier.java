@@ -6,6 +6,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.rollout.analysis.Stalls;
+import dev.roster.server.rollout.cause.Diagnosis;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -66,6 +67,8 @@ public final class Notifier implements AutoCloseable {
     private final EventReader events;
     private final SpaceEvents space;
     private final RolloutEvents rollouts;
+    private final IncidentEvents incidents;
+    private final Store store;
     private final List<Outbox> outboxes;
     private final LeaderRpc questions;
     private final Set<String> tested = ConcurrentHashMap.newKeySet();
@@ -76,6 +79,7 @@ public final class Notifier implements AutoCloseable {
      * @param executor provides a thread for each request to a receiver
      */
     public Notifier(Settings settings, Store store, Supplier<Optional<SpaceReport>> spaceWarning, Stalls stalls,
+            Supplier<List<Diagnosis>> diagnoses,
             ClusterView cluster,
             Peers peers, InstantSource clock,
             RandomGenerator random, Executor executor, NotificationMetrics metrics) {
@@ -86,6 +90,8 @@ public final class Notifier implements AutoCloseable {
         this.sender = http;
         this.space = new SpaceEvents(spaceWarning);
         this.rollouts = new RolloutEvents(stalls);
+        this.incidents = new IncidentEvents(diagnoses);
+        this.store = store;
         this.events = new EventReader(store, new Outages(settings.unhealthyFor(), settings.healthyFor()),
                 clock.instant());
         this.outboxes = settings.receivers().stream().map(one -> new Outbox(one, http, clock, random, metrics))
@@ -105,10 +111,12 @@ public final class Notifier implements AutoCloseable {
             outboxes.forEach(outbox -> outbox.add(id, event));
         };
         events.read(clock.instant(), queue);
+        List<Event> lasting = incidents.due(store.view().revision().value(), clock.instant());
         if (state.isLedByMember()) {
             // Members notice it at different revisions, so their events would not match.
             space.due(clock.instant()).ifPresent(queue);
             rollouts.stalled(clock.instant()).forEach(queue);
+            lasting.forEach(queue);
         }
         outboxes.forEach(outbox -> outbox.round(state.isLedByMember(), messages));
         if (state.leader() != null && !state.isLedByMember()) {

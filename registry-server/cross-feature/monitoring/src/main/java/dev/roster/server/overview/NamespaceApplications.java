@@ -11,6 +11,7 @@ import dev.roster.server.registry.health.HealthIssue;
 import dev.roster.server.registry.health.ServiceHealth;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
+import dev.roster.server.rollout.analysis.ErrorRate;
 import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.security.AccessScope;
@@ -63,12 +64,12 @@ public final class NamespaceApplications {
         this.summary = summary;
         this.byName = HashMap.newHashMap(summary.services().size());
         this.errorPercent = service -> requests.rate(service).filter(_ -> caller.may(Role.READER, service.place()))
-                .map(RequestHistory.ErrorRate::percent);
+                .map(ErrorRate::percent);
         summary.services().stream().filter(one -> !one.key().isLanes()).forEach(this::add);
         Application.names(view, namespace).stream()
                 .filter(name -> caller.may(Role.READER, AccessScope.of(AccessScope.Kind.SERVICES, namespace, name)))
                 .forEach(this::parts);
-        summary.failing().forEach(one -> lower(one.key().name().value(), Health.FAILING));
+        summary.failing().forEach(one -> lower(one.service().name().value(), Health.FAILING));
         // In the order of their names, orders comes before its profile orders-eu.
         boolean readsAll = caller.may(Role.READER, AccessScope.of(namespace));
         for (String item : new ConfigView(view).itemNames(namespace, ItemAdoptions.MAX_ITEMS)) {

@@ -7,10 +7,9 @@ import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.changeset.ChangeSets;
-import dev.roster.server.config.delivery.Adoption;
-import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.delivery.ItemAdoption;
 import dev.roster.server.config.delivery.ItemAdoptions;
+import dev.roster.server.config.delivery.ItemSubscribers;
 import dev.roster.server.config.git.GitSources;
 import dev.roster.server.config.gray.Audience;
 import dev.roster.server.config.gray.GrayRelease;
@@ -19,14 +18,11 @@ import dev.roster.server.config.reference.ReferenceStatuses;
 import dev.roster.server.coordination.ClaimDirectory;
 import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.HostMaintenances;
-import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.health.HealthSurvey;
-import dev.roster.server.registry.name.InstanceId;
-import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.registry.name.ServiceKey;
-import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.rollout.canary.CanaryState;
+import dev.roster.server.rollout.cause.Causes;
 import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
@@ -42,7 +38,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Collects a namespace's status from all features. Thread-safe; reads no documents and calls no other member. */
@@ -55,6 +50,7 @@ public final class NamespaceSummaries {
 
     private final Store store;
     private final RequestHistory requests;
+    private final Causes causes;
     private final HealthSurvey survey;
     private final ItemAdoptions items;
     private final ChangeSets changeSets;
@@ -67,8 +63,9 @@ public final class NamespaceSummaries {
 
     public NamespaceSummaries(Store store, HealthSurvey survey, ItemAdoptions items, ChangeSets changeSets,
             GrayReleases grayReleases, ClaimDirectory claims, Emergencies emergencies, HostMaintenances hosts,
-            RequestHistory requests, TokenExpiries tokens, InstantSource clock) {
+            RequestHistory requests, Causes causes, TokenExpiries tokens, InstantSource clock) {
         this.requests = requests;
+        this.causes = causes;
         this.store = store;
         this.survey = survey;
         this.items = items;
@@ -131,9 +128,8 @@ public final class NamespaceSummaries {
                         .filter(one -> one.undone()
                                 || !requests.hasRecoveredSince(new ServiceKey(namespace, one.service()), one.at()))
                         .toList(),
-                requests.failing(namespace).entrySet().stream()
-                        .filter(one -> caller.may(Role.READER, one.getKey().place()))
-                        .map(one -> new FailingService(one.getKey(), one.getValue()))
+                causes.in(namespace).stream().filter(one -> caller.may(Role.READER, one.service().place()))
+                        .map(one -> one.shownTo(caller))
                         .sorted(Comparator.comparingDouble(one -> -one.rate().percent())).toList(),
                 rollbacks(caller, namespace, active), tokens.in(caller, namespace),
                 new ReferenceStatuses(store.view()).failing(namespace).stream()
@@ -158,7 +154,7 @@ public final class NamespaceSummaries {
                 .filter(one -> one.since().isAfter(oldest) && caller.may(Role.READER, one.service().place()))
                 .map(one -> one.describe(view)).filter(one -> one.status().equals("rolled_back"));
         Stream<RolloutEvent> stranded = active.stream()
-                .filter(one -> hasLostItsInstances(view, one))
+                .filter(this::hasLostItsInstances)
                 .map(one -> new RolloutEvent("gray_release", one.item().name().value(), Long.toString(one.version()),
                         "running", one.stepSince(), null, null));
         return Stream.of(gray, canaries, stranded).flatMap(events -> events)
@@ -166,26 +162,16 @@ public final class NamespaceSummaries {
     }
 
     /** Such a release selects no further instance, since it may have stopped these, and so it cannot advance. */
-    private boolean hasLostItsInstances(ReadView view, GrayRelease release) {
+    private boolean hasLostItsInstances(GrayRelease release) {
         Audience audience = release.audience();
-        if (audience == null || audience.clients().isEmpty() || audience.percentage() > 0
+        if (audience == null || audience.clients().size() < 2 || audience.percentage() > 0
                 || release.status() != GrayRelease.Status.RUNNING) {
             return false;
         }
-        DeliveryReports.Subscribers all = grayReleases.subscribers(release);
-        List<String> serving = all.healthy().stream().filter(one -> !isGone(view, release.item().namespace(), one))
-                .map(one -> one.client().value()).toList();
+        ItemSubscribers all = grayReleases.trial(release).clients();
+        List<String> serving = all.serving().stream().map(one -> one.client().value()).toList();
         return all.complete() && !serving.isEmpty() && serving.size() < audience.known()
                 && Collections.disjoint(serving, audience.clients());
-    }
-
-    /** A client's report outlasts its registration by minutes. */
-    private static boolean isGone(ReadView view, NamespaceName namespace, Adoption.Client client) {
-        return Optional.ofNullable(client.service()).filter(ServiceName::isValid)
-                .map(name -> new ServiceKey(namespace, new ServiceName(name)))
-                .filter(service -> !InstanceId.isValid(client.id()) || new RegistryView(view)
-                        .findInstance(new InstanceKey(service, new InstanceId(client.id()))).isEmpty())
-                .isPresent();
     }
 
     /** The store does not record when a lock was acquired, so the holder's waiting time counts too. */

@@ -8,11 +8,15 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.delivery.ItemAdoption;
 import dev.roster.server.config.git.Fetch;
+import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.health.HealthIssue;
 import dev.roster.server.registry.health.ServiceHealth;
+import dev.roster.server.rollout.cause.Cause;
+import dev.roster.server.rollout.cause.Diagnosis;
+import dev.roster.server.rollout.cause.Incident;
 import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.security.TokenExpiries;
 import java.util.Comparator;
@@ -50,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> items, List<ChangeSet> changeSets,
         int approvals,
         List<GrayRelease> grayReleases, List<OrderedClaims> locks, List<Unreviewed> emergencies,
-        List<HostMaintenance> maintenance, List<Regression> regressions, List<FailingService> failing,
+        List<HostMaintenance> maintenance, List<Regression> regressions, List<Diagnosis> failing,
         List<RolloutEvent> rollbacks, List<TokenExpiries.Expiry> tokens, List<ReferenceStatus> references,
         Fetch.@Nullable Failure git) {
 
@@ -70,7 +74,8 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
 
     /** Returns the other items with a property that is not known to be in effect, first the {@link #untriedItems}. */
     public List<ItemAdoption> ineffectiveItems() {
-        return items.stream().filter(item -> item.failed() == 0 && item.states().notInEffect() > 0)
+        return items.stream().filter(item -> item.failed() == 0 && (item.stateExample() != null
+                || item.states().notInEffect() > item.states().notUsed()))
                 .sorted(Comparator.comparingInt(item -> -item.states().notApplied())).toList();
     }
 
@@ -82,7 +87,44 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
     /** Returns the regressions that are not part of the finding about a failing service. */
     public List<Regression> otherRegressions() {
         return only(regressions, one -> failing.stream().noneMatch(
-                service -> service.key().name().equals(one.service()) && !one.at().isBefore(service.onset().at())));
+                service -> service.service().name().equals(one.service())
+                        && !one.at().isBefore(service.rate().since())));
+    }
+
+    /** Returns the failing services by their cause. */
+    public List<Incident> incidents() {
+        return Incident.of(failing);
+    }
+
+    /** Returns the services in need that are not part of an incident. */
+    public List<ServiceHealth> otherServicesInNeed() {
+        return only(servicesInNeed(), service -> failing.stream().map(Diagnosis::cause)
+                .noneMatch(cause -> cause.isLoss() && cause.service().equals(service.key())));
+    }
+
+    /** Returns the rollbacks that are not part of an incident. */
+    public List<RolloutEvent> otherRollbacks() {
+        return only(rollbacks, one -> failing.stream().noneMatch(service -> isOf(one, service.cause())));
+    }
+
+    /** Returns the rollback of the rollout that has caused an incident. */
+    public Optional<RolloutEvent> rollbackOf(Incident incident) {
+        return rollbacks.stream().filter(one -> isOf(one, incident.first().cause())).findFirst();
+    }
+
+    private static boolean isOf(RolloutEvent rollout, Cause cause) {
+        return rollout.status().equals("rolled_back") && (isCanary(rollout)
+                ? cause.service().name().value().equals(rollout.name()) && rollout.version().equals(cause.subject())
+                : cause.changes().stream().anyMatch(change -> change.item().name().value().equals(rollout.name())
+                        && Long.toString(change.version()).equals(rollout.version())));
+    }
+
+    /** Returns how many of the failing services, services in need and rollbacks are part of the finding about another. */
+    public int explained() {
+        return failing.isEmpty()
+                ? 0
+                : failing.size() - incidents().size() + servicesInNeed().size() - otherServicesInNeed().size()
+                        + rollbacks.size() - otherRollbacks().size();
     }
 
     /** Returns the stores of the failing references, the oldest failure first. */
@@ -125,7 +167,8 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 only(grayReleases, one -> item.test(one.item().name())), only(locks, lock),
                 only(emergencies, one -> item.test(one.item().name())), hosts,
                 only(regressions, one -> item.test(one.item().name()) || service.test(one.service().value())),
-                only(failing, one -> service.test(one.key().name().value())),
+                only(failing, one -> service.test(one.service().name().value())
+                        || service.test(one.cause().service().name().value())),
                 only(rollbacks, one -> isCanary(one) ? service.test(one.name()) : item.test(new ItemName(one.name()))),
                 only(tokens, one -> service.test(one.application())),
                 only(references, one -> item.test(new ItemName(one.item()))), null);
@@ -155,7 +198,7 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
         otherRegressions()
                 .forEach(one -> Stream.of(owners.get(one.item().name()), ofServices.get(one.service().value()))
                         .filter(Objects::nonNull).distinct().forEach(count));
-        failing.forEach(one -> Optional.ofNullable(ofServices.get(one.key().name().value())).ifPresent(count));
+        failing.forEach(one -> Optional.ofNullable(ofServices.get(one.service().name().value())).ifPresent(count));
         rollbacks.forEach(one -> Optional
                 .ofNullable(isCanary(one) ? ofServices.get(one.name()) : owners.get(new ItemName(one.name())))
                 .ifPresent(count));

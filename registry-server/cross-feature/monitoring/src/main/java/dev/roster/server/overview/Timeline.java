@@ -4,7 +4,6 @@ import dev.roster.api.overview.RolloutEvent;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
-import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
@@ -41,7 +40,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -135,27 +133,9 @@ public final class Timeline {
         return page.newestFirst();
     }
 
-    /** Returns the version that an entry's gray release was promoted to, at the same position, or else the entry. */
-    TimelineEntry promoted(TimelineEntry entry) {
-        if (!(entry.change() instanceof Change.OfGrayRelease(var _, var release, var _))) {
-            return entry;
-        }
-        return new ItemHistory(new ConfigView(store.view()), release.item()).publicationOf(release.version())
-                .map(version -> new TimelineEntry(entry.position(), entry.topic(), entry.namespace(), entry.name(),
-                        entry.relation(), new Change.OfItem(version.publishedAt(), release.item(), version)))
-                .orElse(entry);
-    }
-
     /** Returns when a backup was last restored. Changes before that may be missing. */
     public Optional<Instant> restoredAt() {
         return Optional.of(RestoreMark.read(store.view()).at()).filter(Instant.EPOCH::isBefore);
-    }
-
-    /** Returns whether there are versions, and the history has them all. 0 stands for an item that does not exist. */
-    boolean hasVersions(Map<ItemKey, Long> versions) {
-        ConfigView config = new ConfigView(store.view());
-        return !versions.isEmpty() && versions.entrySet().stream()
-                .allMatch(one -> one.getValue() == 0 || config.findVersion(one.getKey(), one.getValue()).isPresent());
     }
 
     private static void addCanaries(ReadView view, ServiceKey service, TimelinePage page) {

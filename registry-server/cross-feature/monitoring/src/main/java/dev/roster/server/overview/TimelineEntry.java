@@ -3,14 +3,9 @@ package dev.roster.server.overview;
 import dev.roster.routing.RoutingRules;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
-import dev.roster.server.config.ItemName;
 import dev.roster.server.overview.ApplicationScope.Relation;
-import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.ApplicationItems;
-import dev.roster.server.security.Caller;
-import dev.roster.server.security.Role;
 import java.time.Instant;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,17 +42,5 @@ public record TimelineEntry(Position position, Topic topic, NamespaceName namesp
         public int compareTo(Position other) {
             return millis == other.millis ? id.compareTo(other.id) : Long.compare(millis, other.millis);
         }
-    }
-
-    Optional<ItemKey> item() {
-        return change instanceof Change.OfItem || change instanceof Change.OfGrayRelease
-                || change instanceof Change.OfRotation
-                        ? Optional.of(new ItemKey(namespace, new ItemName(name)))
-                        : Optional.empty();
-    }
-
-    boolean isReadableBy(Caller caller) {
-        return caller.may(Role.READER,
-                item().map(ItemKey::place).orElseGet(() -> AccessScope.of(AccessScope.Kind.SERVICES, namespace, name)));
     }
 }

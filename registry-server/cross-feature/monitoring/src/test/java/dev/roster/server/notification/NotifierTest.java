@@ -279,7 +279,7 @@ class NotifierTest {
     @Test
     void reportsAStalledRolloutOnce() {
         Stalls.Stall stall = new Stalls.Stall(NamespaceName.DEFAULT, true, "orders", "2.0", 1, 7,
-                new RolloutAnalysis("not_judged", "No requests", null, local.clock.instant()));
+                new RolloutAnalysis("not_judged", "No requests", null, local.clock.instant(), null));
         for (int second = 0; second < 5; second++) {
             stalls.offer(stall);
             pass(1);
@@ -393,7 +393,7 @@ class NotifierTest {
                 List.of(inbox.receiver("json", Format.JSON), inbox.receiver("chat", Format.SLACK)),
                 "https://roster.example.org/console", Duration.ofSeconds(30), Duration.ofSeconds(30),
                 Duration.ofSeconds(30), null);
-        members.put(member, new Notifier(settings, local.store, () -> space, stalls,
+        members.put(member, new Notifier(settings, local.store, () -> space, stalls, List::of,
                 () -> new ClusterState("c", member, leader, 1, local.revision(), List.of(), 1, true), peers.of(member),
                 local.clock, new Random(1), Runnable::run, NotificationMetrics.of(meters)));
     }

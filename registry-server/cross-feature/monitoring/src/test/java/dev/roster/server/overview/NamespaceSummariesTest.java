@@ -34,9 +34,12 @@ import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.health.HealthSurvey;
+import dev.roster.server.registry.health.InstanceHistory;
+import dev.roster.server.registry.health.LostConnections;
 import dev.roster.server.registry.health.MissingServices;
 import dev.roster.server.registry.health.ServiceHealth;
 import dev.roster.server.rollout.analysis.RequestHistory;
+import dev.roster.server.rollout.cause.Causes;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
@@ -62,13 +65,16 @@ class NamespaceSummariesTest {
     private final Sessions sessions = new Sessions(local.store, local.clock, new Random(1));
     private final Claims claims = new Claims(local.store, sessions,
             new ClaimWaiters(local.store, Reauthorization.open(), System::nanoTime, meters), local.clock, meters);
+    private final RequestHistory requests = new RequestHistory(new NoPeers(), _ -> true, local.clock);
     private final NamespaceSummaries situations = new NamespaceSummaries(local.store,
-            new HealthSurvey(local.store, new MissingServices(local.clock)),
+            new HealthSurvey(local.store, new MissingServices(local.clock), new LostConnections(local.clock)),
             new ItemAdoptions(local.store, reports), sets,
             new GrayReleases(local.store, releases, new ChangeSetPublisher(local.store, releases, local.clock), reports,
                     local.clock),
             new ClaimDirectory(local.store), new Emergencies(local.store, local.clock),
-            new HostMaintenances(local.store, local.clock), new RequestHistory(new NoPeers(), _ -> true, local.clock),
+            new HostMaintenances(local.store, local.clock), requests,
+            new Causes(local.store, requests, reports, new InstanceHistory(local.store, local.clock),
+                    new LostConnections(local.clock), local.clock),
             new TokenExpiries(local.store, new TokenUses(local.store, local.clock), local.clock), local.clock);
 
     @AfterEach

@@ -6,11 +6,9 @@ import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.api.rollout.RolloutList;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.delivery.Adoption;
-import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
-import dev.roster.server.config.gray.GrayWarnings;
+import dev.roster.server.config.gray.Trial;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.name.ServiceKey;
@@ -42,18 +40,18 @@ final class RolloutsController {
     private static final int MAX_LIMIT = 100;
 
     private final GrayReleases releases;
-    private final GrayWarnings warnings;
+
     private final GrayAnalysis analysis;
-    private final DeliveryReports reports;
+
     private final Canaries canaries;
     private final ReadFence fence;
 
-    RolloutsController(GrayReleases releases, GrayWarnings warnings, GrayAnalysis analysis, DeliveryReports reports,
+    RolloutsController(GrayReleases releases, GrayAnalysis analysis,
             Canaries canaries, ReadFence fence) {
         this.releases = releases;
-        this.warnings = warnings;
+
         this.analysis = analysis;
-        this.reports = reports;
+
         this.canaries = canaries;
         this.fence = fence;
     }
@@ -82,19 +80,19 @@ final class RolloutsController {
     }
 
     private Instant since(GrayRelease release) {
-        return release.isActive() ? warnings.bakingSince(release) : release.timeline().getLast().at();
+        return release.isActive() ? releases.bakingSince(release) : release.timeline().getLast().at();
     }
 
     private Rollout describe(Caller caller, GrayRelease release) {
-        Adoption.Count count = releases.count(release);
-        int clients = release.isActive() ? reports.subscribers(release.item()).count() : 0;
+        Trial trial = releases.trial(release);
+        int clients = release.isActive() ? trial.clients().count() : 0;
         return new Rollout("gray_release", release.item().name().value(), Long.toString(release.version()),
                 release.status().name().toLowerCase(Locale.ROOT), release.step(), release.plan().steps().size(),
-                clients == 0 ? null : Math.round(10_000.0 * count.clients() / clients) / 100.0, since(release),
+                clients == 0 ? null : Math.round(10_000.0 * trial.count().clients() / clients) / 100.0, since(release),
                 release.status() == GrayRelease.Status.ROLLED_BACK
                         ? new RolloutAnalysis("failed",
-                                Objects.requireNonNullElse(release.timeline().getLast().detail(), ""), null, null)
-                        : analysis.of(caller, release, count, since(release)));
+                                Objects.requireNonNullElse(release.timeline().getLast().detail(), ""), null, null, null)
+                        : analysis.of(caller, trial));
     }
 
     private Optional<Rollout> describe(Caller caller, ServiceKey service) {

@@ -74,7 +74,7 @@ final class AdoptionController {
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(found.revision()))
                 .body(new ItemClients(key.namespace().value(), key.name().value(), found.version(), found.clients(),
                         found.named().stream()
-                                .map(one -> AdoptionRecords.client(one, found.profiles().get(one.client()))).toList(),
+                                .map(one -> AdoptionRecords.client(one, found.profiles().get(one.key()))).toList(),
                         found.complete()));
     }
 

@@ -174,12 +174,18 @@ final class ConfigController {
             // A preview is shown to people, so it has no secret in plain text.
             Published next = VersionTag.change(ifMatch, current(caller, key),
                     seen -> releases.previewApproved(caller, change.apply(seen)));
-            return answer(shown.answer(HttpStatus.OK, next.release().entry().revision(), caller, next.release(),
-                    SecretForm.CIPHER), next, List.of());
+            return withWarning(answer(shown.answer(HttpStatus.OK, next.release().entry().revision(), caller,
+                    next.release(), SecretForm.CIPHER), next, List.of()), next);
         }
         Emergency emergency = Emergency.toUndo(caller, key.namespace(), List.of(key.place()), request.emergency());
-        return answer(HttpStatus.OK, caller, VersionTag.change(ifMatch, current(caller, key),
-                seen -> releases.apply(caller, List.of(change.apply(seen)), emergency).getFirst()), List.of());
+        Published made = VersionTag.change(ifMatch, current(caller, key),
+                seen -> releases.apply(caller, List.of(change.apply(seen)), emergency).getFirst());
+        return withWarning(answer(HttpStatus.OK, caller, made, List.of()), made);
+    }
+
+    private ResponseEntity<PublishedConfig> withWarning(ResponseEntity<PublishedConfig> answer, Published next) {
+        return ResponseEntity.status(answer.getStatusCode()).headers(answer.getHeaders()).body(Objects
+                .requireNonNull(answer.getBody()).withWarning(releases.warning(next.release()).orElse(null)));
     }
 
     @PostMapping(path = "/{item}/undelete", consumes = MediaType.APPLICATION_JSON_VALUE)

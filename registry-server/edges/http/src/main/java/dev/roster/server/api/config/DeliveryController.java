@@ -5,6 +5,7 @@ import dev.roster.api.config.ConfigAdoption;
 import dev.roster.api.config.DeliveryReportRequest;
 import dev.roster.api.config.ItemDeliveryRequest;
 import dev.roster.api.config.PropertyReport;
+import dev.roster.api.rollout.RequestReportResult;
 import dev.roster.server.api.wire.AdoptionRecords;
 import dev.roster.server.api.wire.GrayRecords;
 import dev.roster.server.argument.InvalidArgumentException;
@@ -19,6 +20,7 @@ import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.delivery.DeliveryState;
 import dev.roster.server.config.delivery.PropertyStates;
 import dev.roster.server.config.delivery.PropertyStates.Property;
+import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
@@ -40,6 +42,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -52,31 +55,39 @@ final class DeliveryController {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     private final DeliveryReports reports;
+    private final GrayReleases grayReleases;
     private final ReadFence fence;
 
-    DeliveryController(DeliveryReports reports, ReadFence fence) {
+    DeliveryController(DeliveryReports reports, GrayReleases grayReleases, ReadFence fence) {
+        this.grayReleases = grayReleases;
         this.reports = reports;
         this.fence = fence;
     }
 
     @PutMapping(path = "/config-reports/{client}", consumes = MediaType.APPLICATION_JSON_VALUE)
-    @RequiresRole(Role.APPLICATION)
+    @RequiresRole(Role.READER)
     @NotAudited(because = "applications report all the time")
-    ResponseEntity<Void> report(Caller caller, @PathVariable String namespace, @PathVariable String client,
+    ResponseEntity<RequestReportResult> report(Caller caller, @PathVariable String namespace,
+            @PathVariable String client,
+            @RequestHeader(name = "Prefer", required = false) @Nullable String prefer,
             @RequestBody DeliveryReportRequest request) {
         Boolean healthy = request.healthy();
         String service = request.service();
-        boolean taken = reports.add(caller, new ClientReport(new NamespaceName(namespace), new ClientName(client),
+        ClientReport report = new ClientReport(new NamespaceName(namespace), new ClientName(client),
                 request.application(), healthy == null || healthy, items(request.items()),
-                service == null ? null : new ServiceName(service).value(), request.instance()));
-        if (!taken) {
+                service == null ? null : new ServiceName(service).value(), request.instance());
+        if (!reports.add(caller, report)) {
             throw new ProblemException(ProblemReport
                     .of(ProblemKind.OVERLOADED,
                             "This member gets more than " + DeliveryReports.MAX_REPORTS_PER_SECOND
                                     + " reports within a second")
                     .withRetryAfter(RETRY_AFTER));
         }
-        return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(fence.current())).build();
+        String revision = Long.toString(fence.current());
+        return "return=representation".equals(prefer)
+                ? ResponseEntity.ok().header(RevisionHeader.NAME, revision)
+                        .body(new RequestReportResult(grayReleases.nextReport(report)))
+                : ResponseEntity.noContent().header(RevisionHeader.NAME, revision).build();
     }
 
     @GetMapping("/configs/{item}/adoption")

@@ -12,6 +12,7 @@ import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.GrayWarnings;
+import dev.roster.server.config.gray.Trial;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.rollout.analysis.GrayAnalysis;
@@ -148,9 +149,8 @@ final class GrayController {
     }
 
     private GrayRelease describe(Caller caller, dev.roster.server.config.gray.GrayRelease release) {
-        var count = releases.count(release);
-        return GrayRecords.release(caller, release, count, warnings,
-                analysis.of(caller, release, count, warnings.bakingSince(release)),
+        Trial trial = releases.trial(release);
+        return GrayRecords.release(caller, trial, warnings, analysis.of(caller, trial),
                 releases.together(caller, release).stream().map(one -> one.item().name().value()).toList());
     }
 

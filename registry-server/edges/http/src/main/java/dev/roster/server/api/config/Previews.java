@@ -43,7 +43,7 @@ final class Previews {
             String after = change.after() == null || room < 0 ? null : SecretText.mask(change.after());
             room -= (before == null ? 0L : before.length()) + (after == null ? 0 : after.length());
             shown.add(new PreviewedChange(change.item().name().value(), base == null ? null : base.entry().version(),
-                    change.version(), change.after() == null, before, after));
+                    change.version(), change.after() == null, before, after, change.warning()));
         }
         return shown;
     }

@@ -65,12 +65,9 @@ final class RolloutPolicyController {
                 Objects.requireNonNullElse(request.deadline(), RolloutPolicy.DEFAULT.deadline()),
                 Objects.requireNonNullElse(request.defaultSteps(), List.<RolloutStep>of()).stream()
                         .map(RolloutPolicyController::step).toList(),
-                request.query(), 0);
+                request.query(), request.dataQuery(), 0);
         caller.require(Role.ADMIN, AccessScope.of(where));
-        String query = wanted.query();
-        if (query != null && !query.equals(rules.rolloutPolicy(caller, where).query())) {
-            queries.validate(where, query);
-        }
+        queries.validate(where, wanted, rules.rolloutPolicy(caller, where));
         RolloutPolicy set = VersionTag.change(ifMatch, () -> rules.rolloutPolicy(caller, where).number(),
                 seen -> rules.set(caller, where, seen == null ? 0 : seen, wanted));
         return respond(fence.current(), set);
@@ -92,6 +89,6 @@ final class RolloutPolicyController {
         return response.body(new RolloutSettings(policy.automaticUndo(), policy.minRequests(), policy.waitForCapacity(),
                 policy.manualPromotion(), policy.deadline(),
                 policy.defaultSteps().stream().map(step -> new RolloutStep(step.percentage(), step.bake())).toList(),
-                policy.query(), policy.number()));
+                policy.query(), policy.dataQuery(), policy.number()));
     }
 }

@@ -2,6 +2,7 @@ package dev.roster.server.api.overview;
 
 import dev.roster.api.logging.TemporaryLogLevel;
 import dev.roster.api.overview.ActivityEntry;
+import dev.roster.api.overview.FailureCause;
 import dev.roster.api.overview.RequestFailure;
 import dev.roster.api.overview.RolloutEvent;
 import dev.roster.api.overview.VersionEffect;
@@ -14,12 +15,17 @@ import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.history.Decision;
 import dev.roster.server.overview.ApplicationScope;
+import dev.roster.server.overview.CauseChanges;
 import dev.roster.server.overview.Change;
-import dev.roster.server.overview.FailingService;
-import dev.roster.server.overview.LastChanges;
 import dev.roster.server.overview.TimelineEntry;
 import dev.roster.server.overview.VersionEffects;
+import dev.roster.server.rollout.analysis.Change.Published;
+import dev.roster.server.rollout.analysis.ErrorRate;
+import dev.roster.server.rollout.cause.Cause;
+import dev.roster.server.rollout.cause.Diagnosis;
+import dev.roster.server.rollout.cause.Incident;
 import dev.roster.server.security.Caller;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,12 +44,12 @@ final class ActivityRecords {
 
     private final VersionEffects effects;
     private final ChangeSets changeSets;
-    private final LastChanges lastChanges;
+    private final CauseChanges changes;
 
-    ActivityRecords(VersionEffects effects, ChangeSets changeSets, LastChanges lastChanges) {
+    ActivityRecords(VersionEffects effects, ChangeSets changeSets, CauseChanges changes) {
         this.effects = effects;
         this.changeSets = changeSets;
-        this.lastChanges = lastChanges;
+        this.changes = changes;
     }
 
     /** @param detailed whether versions come with their effects and change sets */
@@ -63,12 +69,29 @@ final class ActivityRecords {
             this.detailed = detailed;
         }
 
-        RequestFailure failure(FailingService service) {
-            List<TimelineEntry> last = lastChanges.before(caller, service);
-            return new RequestFailure(service.key().name().value(), service.onset().at(), service.rate().percent(),
-                    service.rate().percentBefore(), last.stream().map(this::entry).toList(),
-                    !last.isEmpty() && last.stream().allMatch(entry -> entry.change() instanceof Change.OfItem one
-                            && effects.isUndone(one.item(), one.version().version())));
+        RequestFailure failure(Incident incident) {
+            Diagnosis first = incident.first();
+            List<TimelineEntry> blamed = changes.blamed(first);
+            ErrorRate calls = first.firstCalls();
+            boolean undone = !blamed.isEmpty()
+                    && blamed.stream().allMatch(entry -> entry.change() instanceof Change.OfItem one
+                            && effects.isUndone(one.item(), one.version().version()));
+            return new RequestFailure(first.service().name().value(), first.rate().since(), first.rate().percent(),
+                    first.rate().percentBefore(), blamed.stream().map(this::entry).toList(), undone,
+                    incident.message() + (undone ? " That has been undone." : ""),
+                    first.calls().stream().map(one -> one.name().value()).toList(),
+                    calls == null ? null : (Double) calls.percent(), cause(first.cause()), incident.alsoFailing(),
+                    changes.recent(caller, first).stream().map(this::entry).toList());
+        }
+
+        private static FailureCause cause(Cause cause) {
+            Optional<Published> item = cause.changes().stream()
+                    .filter(_ -> cause.kind() != Cause.Kind.CHANGE).min(Comparator.comparing(one -> one.item().name()));
+            return new FailureCause(cause.kind().name().toLowerCase(Locale.ROOT), cause.service().name().value(),
+                    cause.at(), item.map(one -> one.item().name().value()).orElse(null),
+                    item.filter(_ -> cause.kind() == Cause.Kind.GRAY_RELEASE).map(one -> Long.toString(one.version()))
+                            .orElse(cause.subject()),
+                    cause.instances(), cause.by(), cause.evidence());
         }
 
         ActivityEntry entry(TimelineEntry entry) {

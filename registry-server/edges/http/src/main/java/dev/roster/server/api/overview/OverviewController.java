@@ -22,6 +22,7 @@ import dev.roster.server.overview.NamespaceSummaries;
 import dev.roster.server.overview.NamespaceSummary;
 import dev.roster.server.registry.health.ServiceHealth;
 import dev.roster.server.registry.name.ServiceName;
+import dev.roster.server.rollout.cause.Incident;
 import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -85,6 +86,7 @@ final class OverviewController {
         List<ServiceHealth> services = shown.servicesInNeed();
         Map<ServiceName, Integer> streams = followers
                 .count(caller, where, first(services, limit, one -> one.key().name())).streams();
+        ActivityRecords.Writer writer = activity.writer(caller, true);
         Overview overview = new Overview(where.value(), revision, counts(shown, shown.items().size()),
                 first(services, limit, one -> HealthRecords.service(one, streams.getOrDefault(one.key().name(), 0))),
                 first(shown.failedItems(), limit, AdoptionRecords::summary),
@@ -92,17 +94,18 @@ final class OverviewController {
                         .map(ChangeSetRecords::set).toList(),
                 shown.approvals(),
                 first(shown.grayReleases(), limit,
-                        one -> GrayRecords.release(caller, one, grayReleases.count(one), grayWarnings, null,
+                        one -> GrayRecords.release(caller, grayReleases.trial(one), grayWarnings, null,
                                 List.of())),
                 first(shown.locks(), limit, CoordinationRecords::summary),
                 first(shown.maintenance(), limit, one -> Objects.requireNonNull(RegistryRecords.maintenance(one))),
                 HealthRecords.counts(all.owners()), first(shown.ineffectiveItems(), limit, AdoptionRecords::summary),
                 first(shown.regressions(), limit, OverviewController::regression),
-                first(shown.failing(), limit, activity.writer(caller, true)::failure),
+                first(shown.failing(), limit, one -> writer.failure(new Incident(one, List.of()))),
                 first(shown.rollbacks(), limit, one -> one), status,
                 first(shown.tokens(), limit, OverviewController::token),
                 first(shown.failingStores(), limit, one -> one),
-                shown.git() == null ? null : GitRecords.failure(shown.git()));
+                shown.git() == null ? null : GitRecords.failure(shown.git()),
+                Findings.of(Stream.of(Map.entry(where, shown)), writer, limit));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 
@@ -114,7 +117,7 @@ final class OverviewController {
                 shown.grayReleases().size(), shown.locks().size(), shown.emergencies().size(),
                 shown.maintenance().size(), shown.ineffectiveItems().size(), shown.untriedItems().size(),
                 shown.otherRegressions().size(), shown.failing().size(), shown.rollbacks().size(),
-                shown.tokens().size(), shown.failingStores().size(), shown.git() == null ? 0 : 1);
+                shown.tokens().size(), shown.failingStores().size(), shown.git() == null ? 0 : 1, shown.explained());
     }
 
     static ChangeRegression regression(Regression one) {

@@ -12,6 +12,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
 import dev.roster.server.config.gray.GrayWarnings;
+import dev.roster.server.config.gray.Trial;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import java.time.Duration;
@@ -29,16 +30,17 @@ public final class GrayRecords {
     private GrayRecords() {}
 
     /** Returns a gray release with its current adoption and warnings. */
-    public static GrayRelease release(Caller caller, dev.roster.server.config.gray.GrayRelease release, Count count,
+    public static GrayRelease release(Caller caller, Trial trial,
             GrayWarnings warnings, @Nullable RolloutAnalysis analysis, List<String> together) {
+        var release = trial.release();
         GrayPlan plan = release.plan();
         return new GrayRelease(release.item().namespace().value(), release.item().name().value(), release.version(),
                 release.baseVersion(), release.number(), GrayRelease.Status.valueOf(release.status().name()),
-                release.startedBy(), release.startedAt(), release.step(), warnings.bakingSince(release),
+                release.startedBy(), release.startedAt(), release.step(), trial.bakingSince(),
                 plan.steps().stream().map(GrayRecords::step).toList(), plan.automatic(), plan.minClients(),
-                plan.maxErrorPercentage(), plan.maxUnhealthyPercentage(), adopted(count),
+                plan.maxErrorPercentage(), plan.maxUnhealthyPercentage(), adopted(trial.count()),
                 release.timeline().stream().map(GrayRecords::event).toList(),
-                warnings.of(caller, release, count).stream().map(one -> new GrayWarning(one.code(), one.step(),
+                warnings.of(caller, trial).stream().map(one -> new GrayWarning(one.code(), one.step(),
                         one.message(), one.instances(), one.blocking())).toList(),
                 analysis, together.isEmpty() ? null : together);
     }

@@ -11,6 +11,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.delivery.ClientHealth;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.gray.GrayReleases;
@@ -54,7 +55,7 @@ class DocumentShortcutTest {
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters, Vaults.open(local));
     private final GrayReleases grays = new GrayReleases(local.store, releases,
             new ChangeSetPublisher(local.store, releases, local.clock),
-            new DeliveryReports(local.store, "a", (_, _, _) -> true, local.clock, meters), local.clock);
+            new DeliveryReports(local.store, "a", ClientHealth.UNKNOWN, local.clock, meters), local.clock);
     private final AtomicReference<Runnable> atTheBarrier = new AtomicReference<>(() -> {});
     private final ReadFence fence = new ReadFence(new ForwardingStore(local.store) {
         @Override

@@ -14,9 +14,7 @@ import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
-import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
-import dev.roster.server.config.gray.GrayStep;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
@@ -25,10 +23,14 @@ import dev.roster.server.fixture.Vaults;
 import dev.roster.server.loglevel.LogLevelHistory;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.health.InstanceHistory;
+import dev.roster.server.registry.health.LostConnections;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.rollout.analysis.ServedRequests;
+import dev.roster.server.rollout.cause.Cause;
+import dev.roster.server.rollout.cause.Causes;
+import dev.roster.server.rollout.cause.Diagnosis;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Operation;
@@ -39,14 +41,13 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class LastChangesTest {
+class CauseChangesTest {
     private static final Caller ADMIN = Callers.of(Role.ADMIN);
     private static final ItemKey ITEM = new ItemKey(NamespaceName.DEFAULT, new ItemName("orders"));
     private static final ServiceKey ORDERS = new ServiceKey(NamespaceName.DEFAULT, new ServiceName("orders"));
@@ -77,12 +78,35 @@ class LastChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, 1", "240, 0"})
-    void aChangeThatHasWorkedForMinutesIsNotNamed(int seconds, int named) {
+    @CsvSource({"0, 1", "6, 0", "240, 0"})
+    void aChangeWithWhichRequestsHaveSucceededIsNotNamed(int seconds, int named) {
         serve(seconds, 1, 0);
         serve(5, 1, 9);
 
         assertThat(blamed()).hasSize(named);
+    }
+
+    @Test
+    void aChangeDuringAnEarlierOutageIsNotBlamedForTheNext() {
+        serve(10, 1, 0);
+        releases.publish(ADMIN, ITEM, new Publication(DocumentFormat.YAML, "a: 2", null), new Expectation.Version(1));
+        serve(60, 2, 9);
+        serve(30, 2, 0);
+        releases.publish(ADMIN, ITEM, new Publication(DocumentFormat.YAML, "a: 3", null), new Expectation.Version(2));
+        serve(10, 3, 3);
+
+        assertThat(diagnosis().message()).endsWith("began with version 3 of orders.");
+    }
+
+    @Test
+    void failuresThatOutlastTheUndoHaveAnotherCause() {
+        serve(10, 1, 0);
+        releases.publish(ADMIN, ITEM, new Publication(DocumentFormat.YAML, "a: 2", null), new Expectation.Version(1));
+        serve(10, 2, 9);
+        releases.rollBack(ADMIN, ITEM, 2L, 1, null);
+        serve(20, 3, 9);
+
+        assertThat(diagnosis().cause().kind()).isEqualTo(Cause.Kind.UNKNOWN);
     }
 
     @Test
@@ -105,6 +129,7 @@ class LastChangesTest {
 
     @Test
     void aVersionThatARestoreHasKeptIsStillNamed() {
+        serve(5, 1, 0);
         releases.publish(ADMIN, ITEM, new Publication(DocumentFormat.YAML, "a: 2", null), new Expectation.Version(1));
         serve(2, 2, 0);
         serve(5, 2, 9);
@@ -124,22 +149,7 @@ class LastChangesTest {
         remote.rotate(local, vault, "db", "second");
         serve(5, 2, 9);
 
-        assertThat(blamed()).map(TimelineEntry::change).singleElement().isInstanceOf(Change.OfRotation.class);
-    }
-
-    @Test
-    void theStartOfAGrayReleaseIsNamedInsteadOfItsPause() {
-        GrayRelease release = grays.start(ADMIN, ITEM, 1L, new Publication(DocumentFormat.YAML, "a: 2", null),
-                new GrayRelease.GrayPlan(List.of(new GrayStep(Set.of(), List.of(), Map.of(), 10, Duration.ofHours(1))),
-                        false, 0, 0, 0));
-        serve(10, Map.of(), 0);
-        var _ = grays.pause(ADMIN, ITEM, release.version(), release.number(), null);
-        serve(10, Map.of(), 0);
-        serve(5, Map.of(), 9);
-
-        assertThat(blamed()).map(TimelineEntry::change).singleElement().isInstanceOfSatisfying(
-                Change.OfGrayRelease.class,
-                change -> assertThat(change.event().kind()).isEqualTo(GrayRelease.GrayEvent.Kind.STARTED));
+        assertThat(diagnosis().cause().kind()).isEqualTo(Cause.Kind.ROTATION);
     }
 
     private void markRestore() {
@@ -161,7 +171,12 @@ class LastChangesTest {
     }
 
     private List<TimelineEntry> blamed() {
-        return new LastChanges(timeline, requests, local.clock).before(ADMIN,
-                new FailingService(ORDERS, requests.rate(ORDERS).orElseThrow()));
+        return new CauseChanges(local.store, timeline).blamed(diagnosis());
+    }
+
+    private Diagnosis diagnosis() {
+        return new Causes(local.store, requests, new DeliveryReports(local.store, "a", local.clock, meters),
+                new InstanceHistory(local.store, local.clock), new LostConnections(local.clock), local.clock).all()
+                .getFirst();
     }
 }
