@@ -155,7 +155,7 @@ class ActionsController {
 
     private static Preview look(Found found, Wish wish, Api api) {
         return Preview.of(found.service, found.chosen,
-                api.ask(call(found.ns, request(found, wish.proposing(found.chosen), true)), BulkResult.class));
+                api.ask(call(found.ns, request(found, wish.proposing(found.chosen), true)), BulkResult.class), api);
     }
 
     private static BulkRequest request(Found found, Wish wish, boolean preview) {

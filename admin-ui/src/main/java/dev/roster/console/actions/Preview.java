@@ -4,8 +4,11 @@ import dev.roster.api.registry.BulkResult;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceOverride;
 import dev.roster.api.registry.ServiceInstances;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.services.InstanceRow;
+import dev.roster.console.services.PublishedRules;
 import dev.roster.console.services.Traffic;
+import dev.roster.routing.RoutingRules;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record Preview(List<Instance> chosen, Map<String, BulkResult.Change> changes, Traffic before, Traffic after) {
     private static final int MAX_ROWS = 100;
 
-    static Preview of(ServiceInstances service, List<Instance> chosen, BulkResult result) {
+    static Preview of(ServiceInstances service, List<Instance> chosen, BulkResult result, Api api) {
         double threshold = service.protection().threshold();
         Map<String, BulkResult.Change> changes = new LinkedHashMap<>();
         result.changes().forEach(change -> changes.put(change.before().id(), change));
@@ -39,7 +42,10 @@ record Preview(List<Instance> chosen, Map<String, BulkResult.Change> changes, Tr
                 then.add(after);
             }
         }
-        return new Preview(chosen, changes, Traffic.of(service.instances(), threshold), Traffic.of(then, threshold));
+        RoutingRules rules = PublishedRules.of(service.namespace(), service.service(), api);
+        return new Preview(chosen, changes,
+                Traffic.of(service.instances(), threshold).routed(service, service.instances(), rules),
+                Traffic.of(then, threshold).routed(service, then, rules));
     }
 
     /** What callers notice, from bad to good. Its texts are {@code act.verdict.<name>}. */

@@ -4,6 +4,7 @@ import dev.roster.api.canary.CallSummary;
 import dev.roster.api.canary.CanaryStatus;
 import dev.roster.api.canary.ServiceCalls;
 import dev.roster.api.canary.ServiceCalls.VersionCalls;
+import dev.roster.api.config.PublishRules;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param canary null if it has none
  * @param edits whether the user may override the canary's analysis
+ * @param promotes whether that includes advancing and promoting it, which take an admin where review is required
  */
-public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary, boolean edits) {
+public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary, boolean edits, boolean promotes) {
     static final String API_PATH = "/namespaces/{namespace}/services/{service}";
 
     /** The style sheet has so many line styles. */
@@ -32,9 +34,12 @@ public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary, boole
         ServiceCalls calls = api.ask(ApiCall.get(API_PATH + "/calls", ns, service), ServiceCalls.class);
         CanaryStatus canary = api.find(ApiCall.get(API_PATH + "/canary", ns, service), CanaryStatus.class, "not-found")
                 .orElse(null);
+        boolean edits = rights.may(Role.EDITOR, ns, Kind.ITEMS, RoutingRules.itemName(service));
         return canary == null && calls.versions().isEmpty()
                 ? null
-                : new CallsCard(calls, canary, rights.may(Role.EDITOR, ns, Kind.ITEMS, RoutingRules.itemName(service)));
+                : new CallsCard(calls, canary, edits, canary != null && edits && (rights.may(Role.ADMIN, ns) || !api
+                        .ask(ApiCall.get("/namespaces/{namespace}/publish-rules", ns), PublishRules.class)
+                        .reviewRequired()));
     }
 
     /** Returns the versions; the canary comes first, so that it is always drawn. */

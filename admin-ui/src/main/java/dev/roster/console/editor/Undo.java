@@ -78,6 +78,7 @@ record Undo(Item item, Action action, Situation situation, long base, @Nullable 
         ConfigItem target = to == null ? null : item.getVersion(to);
         Optional<PublishedConfig> result = rolledBack();
         return new ModelAndView("console/editor/undo")
+                .addObject("revived", result.map(PublishedConfig::warning).orElse(null))
                 .addObject("kept", result.map(PublishedConfig::kept).orElse(List.of())).addObject("undo", this)
                 .addObject("name", item.name())
                 .addObject("path", action.name().replace("_", "").toLowerCase(Locale.ROOT))

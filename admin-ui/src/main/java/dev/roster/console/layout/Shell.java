@@ -159,7 +159,8 @@ public final class Shell {
     public Map<String, Integer> numbers() {
         return counts.get()
                 .map(known -> Map.of(Area.DASHBOARD.key(),
-                        known.servicesInNeed() + known.failingServices() + known.regressions() + known.rollbacks(),
+                        known.servicesInNeed() + known.failingServices() + known.regressions() + known.rollbacks()
+                                - known.explained(),
                         Area.CONFIGS.key(), known.failedItems(), Area.CHANGES.key(),
                         known.underWay() + known.failedChangeSets(),
                         Area.COORDINATION.entry(), known.longHeldLocks()))

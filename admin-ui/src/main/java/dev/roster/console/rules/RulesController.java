@@ -54,13 +54,14 @@ class RulesController {
             @Nullable Integer versions, @Nullable Integer days, @Nullable Long number, @Nullable Boolean undo,
             @Nullable Integer requests, @Nullable Boolean capacity, @Nullable Boolean manual,
             @Nullable Integer deadline, @Nullable List<@Nullable Integer> percentage,
-            @Nullable List<@Nullable Integer> bake, @Nullable String query) {
+            @Nullable List<@Nullable Integer> bake, @Nullable String query, @Nullable String dataQuery) {
 
         RolloutSettings rollouts() {
             return new RolloutSettings(Boolean.TRUE.equals(undo), Objects.requireNonNullElse(requests, 0),
                     Boolean.TRUE.equals(capacity), Boolean.TRUE.equals(manual),
                     Duration.ofSeconds(Objects.requireNonNullElse(deadline, 0)), steps(),
-                    query == null || query.isBlank() ? null : query, seen());
+                    query == null || query.isBlank() ? null : query,
+                    dataQuery == null || dataQuery.isBlank() ? null : dataQuery, seen());
         }
 
         private List<RolloutStep> steps() {
@@ -129,7 +130,7 @@ class RulesController {
                     api.tell(ApiCall.put(ROLLOUTS, ns).replacing(wish.seen())
                             .body(new RolloutSettingsRequest(wish.undo(),
                                     wish.requests(), wish.capacity(), wish.manual(), wish.rollouts().deadline(),
-                                    wish.steps(), wish.query())));
+                                    wish.steps(), wish.query(), wish.dataQuery())));
                     Flash.done(redirect, "rules.saved");
                 }
                 case DATA_KEY -> {

@@ -76,6 +76,24 @@ public record Traffic(int total, int healthy, boolean guarded, Map<String, Doubl
         return shares.getOrDefault(id, 0.0);
     }
 
+    /** Returns it with the shares that routing rules and a canary give to the requests that meet no condition. */
+    public Traffic routed(ServiceInstances service, Collection<Instance> instances, RoutingRules rules) {
+        Routes<Instance> routes = new Routes<>(rules, KnownVersions.of(service),
+                instances.stream().filter(one -> shares.containsKey(one.id())).toList(), InstanceLabels::of);
+        Map<String, Double> routed = new HashMap<>(shares);
+        routed.replaceAll((_, _) -> 0.0);
+        for (Share<Instance> part : rules.rules().stream().filter(RoutingRule::isUnconditional).map(routes::of)
+                .filter(active -> !active.isEmpty()).findFirst().orElseGet(routes::withoutRule)) {
+            double sum = part.instances().stream().mapToDouble(one -> share(one.id())).sum();
+            part.instances()
+                    .forEach(
+                            one -> routed.merge(one.id(), part.percent() / 100.0 * share(one.id()) / sum, Double::sum));
+        }
+        return routed.values().stream().anyMatch(share -> share > 0)
+                ? new Traffic(total, healthy, guarded, routed, zones)
+                : this;
+    }
+
     /** The ids of the instances that could take traffic, but to which routing rules and canaries send none. */
     Set<String> bypassed(ServiceInstances service, RoutingRules rules) {
         List<Instance> serving = service.instances().stream().filter(one -> shares.containsKey(one.id())).toList();

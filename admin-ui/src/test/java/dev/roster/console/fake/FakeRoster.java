@@ -52,7 +52,7 @@ import org.springframework.web.util.UriComponentsBuilder;
  */
 public final class FakeRoster implements Gateway {
     private static final OverviewCounts NONE = new OverviewCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
-            0, 0);
+            0, 0, 0);
 
     private final InstantSource clock;
     private final Map<String, User> users = new TreeMap<>();
@@ -251,7 +251,7 @@ public final class FakeRoster implements Gateway {
             case "GET /namespaces" -> namespaces.stream().filter(rights::enter).sorted().toList();
             case "GET /namespaces/*/overview" -> new Overview(target.getPathSegments().get(1), 1, NONE, List.of(),
                     List.of(), List.of(), 0, List.of(), List.of(), List.of(), new ValueCounts(0, List.of()), null, null,
-                    null, null, null, null, null, null);
+                    null, null, null, null, null, null, null);
             case "GET /overview" -> overview(rights, target.getQueryParams().toSingleValueMap());
             default -> null;
         });

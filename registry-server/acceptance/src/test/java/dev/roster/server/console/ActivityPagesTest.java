@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The timeline, findings about failing requests, and undo. The test reports requests as a starter would. */
 class ActivityPagesTest extends ChangesTest {
@@ -86,12 +87,12 @@ class ActivityPagesTest extends ChangesTest {
         call("PUT", "/rollout-policy", "{\"defaultSteps\": [{\"percentage\": 10, \"bake\": \"PT1H\"}]}");
         edit("orders", 1, "max-items: 0\ntext: a");
         report(2, 100);
-        awaitText("", "after max-items changed from 10 to 0.");
+        awaitText("", "orders fails with the gray release of version 2");
         String number = send(here("/configs/orders/gray-releases/2")).headers().firstValue("ETag").orElseThrow();
         change("POST", "/configs/orders/gray-releases/2/actions", Long.parseLong(number.replaceAll("\\D", "")),
                 "{'action':'promote'}");
 
-        open("");
+        awaitText("", "after max-items changed from 10 to 0.");
         follow(".failure .button");
         push("Undo now");
 
@@ -119,13 +120,17 @@ class ActivityPagesTest extends ChangesTest {
         call("POST", "/config-changes",
                 """
                 {"changes": [{"name": "orders", "expectedVersion": 1, "action": "publish", "format": "yaml", "content": "max-items: 0"},
-                  {"name": "inventory", "expectedVersion": 1, "action": "publish", "format": "yaml", "content": "stock: 6"}]}""");
-        report(2, 500);
+                  {"name": "application", "action": "publish", "format": "yaml", "content": "stock: 6"}]}""");
+        call("POST", "/services/orders/request-reports",
+                """
+                {"instance": "1", "items": {"%1$s/orders": 2, "%1$s/application": 1}, "period": "PT1S", "errors": 500, "latencies": [500]}"""
+                        .formatted(namespace));
         awaitText("/apps/orders", "after 2 changes that came together.");
         follow(".failure .button");
         push("Undo now");
 
-        assertThat(stored("/configs/orders") + stored("/configs/inventory")).contains("max-items: 10", "stock: 5");
+        assertThat(stored("/configs/orders") + stored("/configs/application")).contains("max-items: 10",
+                "config-not-found");
     }
 
     @Test
@@ -133,12 +138,54 @@ class ActivityPagesTest extends ChangesTest {
         signInAsAdmin();
         callInventory();
         edit("inventory", 1, "stock: 0");
-        report(1, 500);
-        awaitText("/apps/orders", "after stock changed from 5 to 0. inventory · Dependency");
+        failCalls("{\"calls\": [{\"service\": \"inventory\", \"errors\": 500, \"latencies\": [500]}]}");
+        awaitText("/apps/orders",
+                "because its calls to inventory fail. The failures of inventory began after stock changed from 5 to 0.");
 
         browser = newBrowser().signIn(userWith(OWNER));
         open("/apps/orders");
-        assertThat(browser.page().html()).contains("No change that you may read").doesNotContain("stock", "inventory");
+        assertThat(browser.page().html())
+                .contains("its calls to inventory fail", "You may not read what has caused that")
+                .doesNotContain("stock");
+    }
+
+    private void failCalls(String report) {
+        call("POST", "/services/orders/call-reports", report);
+        report(1, 500);
+    }
+
+    @Test
+    void aMaintenanceIsNamedInsteadOfTheChangeBeforeIt() {
+        signInAsAdmin();
+        callInventory();
+        edit("orders", 1, "max-items: 10\ntext: b");
+        String host = read(send(here("/services/inventory/instances/1")), JsonNode.class).path("host").asString();
+        call("DELETE", "/services/orders/instances/1", "");
+        call("PUT", "/maintenance/" + host, "{}");
+        call("PUT", "/services/orders/instances/1", "{\"host\": \"127.0.0.77\", \"port\": 80}");
+        call("POST", "/services/orders/call-reports", "{\"calls\": [], \"withoutInstance\": {\"inventory\": 500}}");
+        report(2, 500);
+
+        awaitText("", "because its calls to inventory fail. inventory lost its last instance at");
+        assertThat(shown(".failure")).contains("into maintenance", "End the maintenance").doesNotContain("Undo");
+        assertThat(browser.page().text()).contains("1 thing needs attention");
+    }
+
+    @Test
+    void anUndoWarnsBeforeItBringsBackAValueThatWasUndoneOrRejected() {
+        signInAsAdmin();
+        edit("orders", 1, "max-items: 0\ntext: a");
+        call("POST", "/config-undos", "{\"versions\": {\"orders\": [2]}}");
+        open("/undo?item=orders&version=3");
+        assertThat(shown(".band")).contains("This brings back max-items of version 2, which was undone.");
+
+        edit("orders", 3, "max-items: ten\ntext: a");
+        call("PUT", "/config-reports/1",
+                """
+                {"application": "orders", "items": [{"name": "orders", "fetchedVersion": 4, "appliedVersion": 3, "errors": [{"message": "no number"}]}]}""");
+        edit("orders", 4, "max-items: 12\ntext: a");
+
+        awaitText("/undo?item=orders&version=5", "This brings back max-items of version 4, which clients rejected.");
     }
 
     @Test

@@ -46,7 +46,8 @@ class CanaryPagesTest extends ConsoleTest {
 
         open(ORDERS + "/routing");
         browser.press(browser.button("Restart at step 1"), Map.of());
-        browser.press(browser.button("Promote to 100% now"), Map.of());
+        assertThat(browser.page().select("#promote .band").text()).contains("This version was rolled back before");
+        browser.press(browser.button("Promote anyway"), Map.of());
         assertThat(card("canary")).contains("Promoted at", ": 100% of requests", "Decided by admin");
         open("/changes");
         assertThat(browser.page().select("#releases").text()).contains("Decided by admin");
@@ -58,10 +59,7 @@ class CanaryPagesTest extends ConsoleTest {
         browser.signIn(userWith("{\"role\":\"editor\"}"));
         open(ORDERS + "/routing");
 
-        browser.press(browser.button("Promote to 100% now"), Map.of());
-        assertThat(browser.status()).isEqualTo(403);
-
-        open(ORDERS + "/routing");
+        assertThat(card("canary")).doesNotContain("Promote", "Next step now");
         browser.press(browser.button("Roll back"), Map.of());
         assertThat(card("canary")).contains("Rolled back");
         assertThat(send(json(here("/configs/roster.routing.orders/check"), "POST",

@@ -34,7 +34,8 @@ class RegressionPagesTest extends ConsoleTest {
     void aGrayReleaseIsNotJudgedWithoutRequestsAndSaysWhyItWasRolledBack() {
         change("POST", "/configs/orders/gray-releases", ", \"steps\": [{\"percentage\": 50, \"bake\": \"PT1H\"}]");
         open("/releases/orders/2");
-        assertThat(browser.page().select("#analysis").text()).isEqualTo("Not judged: No requests.");
+        assertThat(browser.page().select("#analysis").text())
+                .isEqualTo("Not judged: No client reports on this item, so the bake time alone decides.");
 
         reportUntil("/releases/orders/2", "it failed the analysis", true);
 
@@ -50,8 +51,8 @@ class RegressionPagesTest extends ConsoleTest {
 
     @Test
     void aGrayReleaseWhoseInstanceIsGoneNeedsAttention() {
-        call("PUT", "/rollout-policy", "{\"defaultSteps\": [{\"percentage\": 10, \"bake\": \"PT1H\"}]}");
-        for (String id : List.of("one", "two")) {
+        call("PUT", "/rollout-policy", "{\"defaultSteps\": [{\"percentage\": 60, \"bake\": \"PT1H\"}]}");
+        for (String id : List.of("one", "other", "two")) {
             register("orders", id, "");
             call("PUT", "/config-reports/" + id, """
                     {"application": "orders", "service": "orders", "instance": "%s",
@@ -66,6 +67,7 @@ class RegressionPagesTest extends ConsoleTest {
         assertThat(browser.page().text()).contains("Nothing needs attention");
 
         call("DELETE", "/services/orders/instances/one", "");
+        call("DELETE", "/services/orders/instances/other", "");
 
         open("");
         assertThat(browser.page().text()).contains("The gray release of version 2 cannot advance");
