@@ -72,6 +72,8 @@ final class RevertCommand extends ApiCommand {
         PrintStream err = api.terminal().err();
         planned.conflicts().forEach(one -> err.println("conflict: " + describe(one)));
         planned.kept().forEach(one -> err.println("kept: " + describe(one)));
+        planned.changes().forEach(one -> Optional.ofNullable(one.warning())
+                .ifPresent(text -> err.println("warning: " + one.name() + ": " + text + ".")));
         planned.rejections().forEach(one -> err.println("warning: " + Diagnostic.describe(one)));
         if (preview) {
             return Result

@@ -280,6 +280,8 @@ final class EditCommands {
                     .body(new RollbackRequest(target, publishing.comment(), publishing.emergency(),
                             restoreSecrets ? true : null, enableFlags ? true : null, null)),
                     PublishedConfig.class);
+            Optional.ofNullable(result.warning())
+                    .ifPresent(text -> api.terminal().err().println("warning: " + text + "."));
             Objects.requireNonNullElse(result.kept(), List.<UndoNote>of())
                     .forEach(one -> api.terminal().err().println(Diagnostic.of(item, Diagnostic.Severity.NOTE,
                             one.reason() == UndoReason.SECRET

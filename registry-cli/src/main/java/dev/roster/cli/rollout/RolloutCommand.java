@@ -4,6 +4,7 @@ import dev.roster.api.canary.CanaryActionRequest;
 import dev.roster.api.config.GrayActionRequest;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.rollout.Rollout;
+import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.api.rollout.RolloutList;
 import dev.roster.cli.command.CommandGroup;
 import dev.roster.cli.command.ExitCode;
@@ -18,6 +19,7 @@ import dev.roster.cli.publish.WaitOptions;
 import dev.roster.client.ApiCall;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -128,6 +130,9 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
         @Option(names = "--emergency", paramLabel = "REASON", description = "The reason, which a user on call must give.")
         private @Nullable String reason;
 
+        /** May refuse to end a rollout. */
+        void check(Rollout rollout) throws Refused {}
+
         final Rollout end(NamespaceApi api, GrayActionRequest.Action gray, CanaryActionRequest.CanaryAction canary)
                 throws Refused {
             Rollout rollout = latest(api, name, kind);
@@ -147,6 +152,7 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
                                         ? " To take it back, run '" + api.here("config rollback " + name) + "'."
                                         : ""));
             }
+            check(rollout);
             if (rollout.kind().equals(CANARY)) {
                 api.client().api().tell(api.post("/services/{service}/canary/actions", name)
                         .body(new CanaryActionRequest(canary, rollout.version(), reason)));
@@ -166,6 +172,17 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
     static final class Promote extends End {
         @Mixin
         private final WaitOptions waiting = new WaitOptions();
+
+        @Option(names = "--force", description = "Promotes it although it has failed, or no instance has tried it.")
+        private boolean force;
+
+        @Override
+        void check(Rollout rollout) throws Refused {
+            String doubt = Optional.ofNullable(rollout.analysis()).map(RolloutAnalysis::doubt).orElse(null);
+            if (doubt != null && !force) {
+                throw new Refused(doubt + ". To promote it anyway, add --force.");
+            }
+        }
 
         @Override
         protected Result run(NamespaceApi api) throws InterruptedException, Refused {

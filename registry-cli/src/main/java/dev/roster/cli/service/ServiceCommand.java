@@ -1,6 +1,8 @@
 package dev.roster.cli.service;
 
+import dev.roster.api.overview.FailureCause;
 import dev.roster.api.overview.Overview;
+import dev.roster.api.overview.RequestFailure;
 import dev.roster.api.registry.CheckStatus;
 import dev.roster.api.registry.DrainResult;
 import dev.roster.api.registry.Instance;
@@ -24,7 +26,7 @@ import dev.roster.routing.InstanceLabels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -56,11 +58,12 @@ public final class ServiceCommand extends NamespaceOptions implements CommandGro
                 all.addAll(page.services());
                 cursor = page.nextCursor();
             } while (cursor != null);
+            Map<String, String> failing = warnOfFailures(api, null).stream().collect(Collectors
+                    .toMap(RequestFailure::service, one -> Math.round(one.errorPercent()) + "% of its requests fail"));
             Table table = new Table("SERVICE", "HEALTHY", "VERSIONS", "PROBLEM");
             all.forEach(one -> table.add(one.name(), one.healthy() + "/" + one.instances(),
                     one.versions().most().stream().map(ValueCount::value).collect(Collectors.joining(",")),
-                    one.concern() == null ? null : one.concern().text()));
-            warnOfFailures(api, null);
+                    one.concern() == null ? failing.get(one.name()) : one.concern().text()));
             return Result.of(all, table.toString());
         }
     }
@@ -163,12 +166,32 @@ public final class ServiceCommand extends NamespaceOptions implements CommandGro
     }
 
     /** Instances can be up while all their requests fail. */
-    private static void warnOfFailures(NamespaceApi api, @Nullable String service) {
-        Stream.ofNullable(api.ask(api.get("/overview"), Overview.class).failures()).flatMap(List::stream)
-                .filter(one -> service == null || one.service().equals(service))
-                .forEach(one -> api.terminal().err().printf(Locale.ROOT,
-                        "roster: warning: %.0f%% of the requests of %s fail, since %s. See 'activity --application=%2$s'.%n",
-                        one.errorPercent(), one.service(), Table.cell(one.since())));
+    private static List<RequestFailure> warnOfFailures(NamespaceApi api, @Nullable String service) {
+        Overview overview = api.ask(api.get("/overview").query("application", service), Overview.class);
+        Stream.ofNullable(overview.findings())
+                .flatMap(List::stream).flatMap(finding -> Stream.ofNullable(finding.failure()))
+                .forEach(one -> api.terminal().err().printf("roster: warning: since %s: %s %s%n",
+                        Table.cell(one.since()),
+                        one.message(), nextStep(api, one)));
+        return Objects.requireNonNullElse(overview.failures(), List.of());
+    }
+
+    private static String nextStep(NamespaceApi api, RequestFailure failure) {
+        return failure.lastChanges().stream().flatMap(entry -> Stream.ofNullable(entry.change()))
+                .filter(one -> !failure.undone())
+                .map(one -> "To undo it, run '" + api.here("change revert " + one.name() + "@" + one.number()) + "'.")
+                .reduce((one, other) -> one + " " + other)
+                .orElseGet(() -> "See '" + api.here(command(failure)) + "'.");
+    }
+
+    private static String command(RequestFailure failure) {
+        FailureCause cause = Objects.requireNonNull(failure.cause());
+        return switch (cause.kind()) {
+            case "gray_release", "canary" -> "rollout status";
+            case "hidden" -> "activity --application=" + failure.service();
+            case "change", "rotation", "unknown", "unreachable" -> "activity --application=" + cause.service();
+            default -> "service show " + cause.service();
+        };
     }
 
     private static String table(ServiceInstances service) {

@@ -2,6 +2,7 @@ package dev.roster.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.api.security.User;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ItemChange;
@@ -204,7 +205,8 @@ class PublishAndWaitTest extends CommandTest {
         roster(0, "rollout start ./orders.yaml --steps=10 --interval=1h");
         meanwhile.add(() -> List.of("one", "two").forEach(id -> report(id, 3, 3, "")));
 
-        assertThat(roster(0, "rollout promote orders --wait")).contains("version 3: applied by 2 clients");
+        assertThat(roster(1, "rollout promote orders")).contains("No running client has tried", "--force");
+        assertThat(roster(0, "rollout promote orders --force --wait")).contains("version 3: applied by 2 clients");
     }
 
     @Test
@@ -216,7 +218,7 @@ class PublishAndWaitTest extends CommandTest {
 
         roster(0, "rollout start orders --change=1 --steps=10,50 --interval=1h");
         assertThat(roster(0, "rollout status")).contains("running", "1/2");
-        roster(0, "rollout promote orders");
+        roster(0, "rollout promote orders --force");
         assertThat(admin().content("orders")).isEqualTo("a: 2");
     }
 

@@ -93,7 +93,7 @@ class GrayApiTest extends ServerTest {
         GrayRelease ended = Awaitility.await("it is looked at each second").atMost(PATIENCE)
                 .until(() -> read(send(asAdmin(item + "/gray-releases/2")), GrayRelease.class),
                         release -> release.status() == Status.ROLLED_BACK);
-        assertThat(ended.timeline().getLast().detail()).contains("1 of 1 applications that run with it are not well");
+        assertThat(ended.timeline().getLast().detail()).contains("1 of 1 applications that run with it are unhealthy");
         assertThat(ended.timeline().getLast().adoption().unhealthy()).isEqualTo(1);
     }
 

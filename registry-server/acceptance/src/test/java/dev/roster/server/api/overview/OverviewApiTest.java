@@ -1,5 +1,8 @@
 package dev.roster.server.api.overview;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
 import dev.roster.api.Page;
 import dev.roster.api.config.ConfigHit;
 import dev.roster.api.config.ConfigSummary;
@@ -27,8 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
+
 /** Each test has a namespace in which two teams have the same things, and a user who may read those of one team. */
 class OverviewApiTest extends ServerTest {
     private static final String PASSWORD = "correct horse battery";
@@ -116,14 +118,14 @@ class OverviewApiTest extends ServerTest {
         Overview seen = asTeam(base + "/overview", Overview.class);
 
         assertThat(all.counts())
-                .isEqualTo(new OverviewCounts(2, 2, 4, 0, 2, 2, 0, 2, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+                .isEqualTo(new OverviewCounts(2, 2, 4, 0, 2, 2, 0, 2, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
         assertThat(all.services()).isEmpty();
         assertThat(owned.counts().attention()).isEqualTo(2);
         assertThat(owned.grayReleases()).extracting(GrayRelease::name).containsExactly("vault");
         assertThat(owned.owners().most()).containsExactly(new ValueCount("cart-team", 2),
                 new ValueCount("vault-team", 2));
         assertThat(seen.counts())
-                .isEqualTo(new OverviewCounts(1, 1, 2, 0, 1, 1, 0, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+                .isEqualTo(new OverviewCounts(1, 1, 2, 0, 1, 1, 0, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
         assertThat(seen.changeSets().getFirst().publishAt()).isNotNull();
     }
 
