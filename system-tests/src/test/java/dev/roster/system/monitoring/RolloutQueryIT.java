@@ -23,7 +23,8 @@ class RolloutQueryIT {
     void aSeriesRollsItBack(@TempDir Path directory) throws IOException {
         try (Prometheus prometheus = new Prometheus(directory, "unused", List.of());
                 RosterProcess server = RosterProcess.builder()
-                        .property("roster.rollout.prometheus.url", prometheus.address().toString()).build().start()
+                        .property("roster.rollout.prometheus.url", prometheus.address().toString())
+                        .property("roster.rollout.prometheus.scrape-interval", "1s").build().start()
                         .awaitReady();
                 Calls admin = new Calls(server.issueToken(Role.ADMIN))) {
             URI at = server.address();

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -163,7 +164,11 @@ public final class Application implements AutoCloseable {
         return port;
     }
 
-    boolean isAlive() {
+    public long pid() {
+        return Objects.requireNonNull(process).process().pid();
+    }
+
+    public boolean isAlive() {
         return process != null && process.process().isAlive();
     }
 

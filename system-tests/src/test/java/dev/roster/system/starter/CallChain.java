@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Spring Cloud Gateway and three applications as real processes: edge, orders, payments, accounts. Each application
  * adds its name and version to the response, so {@code /orders} returns {@code orders:1 payments:1 accounts:1}.
  */
-final class CallChain implements AutoCloseable {
+public final class CallChain implements AutoCloseable {
     private static final int CLIENTS = 4;
 
     private final RosterProcess roster;
@@ -97,7 +97,7 @@ final class CallChain implements AutoCloseable {
                 commonArguments, List.of(arguments)).flatMap(List::stream).toArray(String[]::new));
     }
 
-    static List<Path> jars(BootLine line, String libraries, String name) {
+    public static List<Path> jars(BootLine line, String libraries, String name) {
         String unwanted = switch (name) {
             case "edge" -> ".*(tomcat(?!-embed-el)|webmvc|server-mvc|jdbc).*";
             case "portal" -> ".*(gateway-server-(webflux|\\d)|jdbc).*";
@@ -105,7 +105,7 @@ final class CallChain implements AutoCloseable {
         };
         return line.jars(libraries).stream()
                 .filter(jar -> !jar.getFileName().toString().matches(unwanted))
-                .filter(jar -> name.equals("kiosk") || !jar.toString().contains("openfeature")).toList();
+                .filter(jar -> name.matches("kiosk|link") || !jar.toString().contains("openfeature")).toList();
     }
 
     /** Returns the instance of an application that was started first. */
