@@ -15,8 +15,8 @@ final class IncidentEvents {
     /** By then all reports have arrived, and a single crash or an automatic rollback is over. */
     private static final Duration LASTING = Duration.ofSeconds(20);
 
-    /** An incident that comes back sooner is the same one. */
-    private static final Duration REMEMBERED = Duration.ofMinutes(5);
+    /** An incident that comes back sooner, with the same kind of cause, is the same one. */
+    private static final Duration REMEMBERED = Duration.ofMinutes(1);
 
     private final Supplier<List<Diagnosis>> diagnoses;
     private final Map<Object, Instant> reported = new HashMap<>();
@@ -30,14 +30,16 @@ final class IncidentEvents {
         reported.values().removeIf(seen -> seen.plus(REMEMBERED).isBefore(now));
         return Incident.of(diagnoses.get()).stream()
                 .filter(one -> now.isAfter(one.first().rate().since().plus(LASTING))
-                        && reported.put(one.first().cause().identity(), now) == null)
+                        && reported.put(List.of(one.first().cause().identity(), one.first().cause().kind()),
+                                now) == null)
                 .map(one -> event(one, revision)).toList();
     }
 
     private static Event event(Incident incident, long revision) {
         Diagnosis first = incident.first();
         String name = first.service().name().value();
-        return new Event(EventType.SERVICE_FAILING, first.service().namespace(), name + "@" + first.rate().since(),
+        return new Event(EventType.SERVICE_FAILING, first.service().namespace(),
+                name + "@" + first.rate().since() + " " + first.cause().kind(),
                 revision, first.rate().since(), "In " + first.service().namespace() + ", " + incident.message(),
                 "apps/" + name,
                 Map.of("service", name, "cause", first.cause().kind().name().toLowerCase(Locale.ROOT), "causeService",
