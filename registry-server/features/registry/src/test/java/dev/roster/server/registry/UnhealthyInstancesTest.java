@@ -76,7 +76,7 @@ class UnhealthyInstancesTest {
 
         assertThat(new RegistryView(local.store.view()).findInstance(A)).isEmpty();
         assertThat(shown(A).failing()).isEqualTo(DB);
-        assertThat(concern().text()).isEqualTo("1 of 2 instances is down: check db");
+        assertThat(concern().text()).isEqualTo("1 of 2 instances is down: the check db fails");
         assertThat(local.leases()).isEqualTo(2);
 
         catalog.register(EDITOR, A, UP);

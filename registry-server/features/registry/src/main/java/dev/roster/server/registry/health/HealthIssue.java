@@ -112,7 +112,7 @@ public record HealthIssue(Kind kind, int instances, int total, @Nullable String 
         if (check == null) {
             return detail.isEmpty() ? "" : ": " + detail;
         }
-        return ": check " + check + (detail.isEmpty() ? "" : " says " + detail);
+        return detail.isEmpty() ? ": the check " + check + " fails" : ": check " + check + " says " + detail;
     }
 
     private String alike() {
