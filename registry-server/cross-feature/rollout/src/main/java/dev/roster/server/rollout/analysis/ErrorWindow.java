@@ -23,6 +23,10 @@ final class ErrorWindow {
     private static final long LONGEST = Duration.ofMinutes(5).toMillis();
     private static final long BUCKET = Duration.ofSeconds(2).toMillis();
 
+    /** Failures are reported every second. An outage is over after such a pause, if its successes are this unlikely to be chance. */
+    private static final long PAUSE = Duration.ofSeconds(4).toMillis();
+    private static final double CHANCE = 0.001;
+
     private record Bucket(long at, long calls, long errors, long unanswered) {}
 
     private final Deque<Bucket> buckets = new ArrayDeque<>(1);
@@ -41,6 +45,12 @@ final class ErrorWindow {
             return;
         }
         expire(now);
+        if (first != null && isOver(now)) {
+            buckets.removeIf(one -> one.at <= lastError);
+            recovered = failing ? now : recovered;
+            failing = false;
+            onset = null;
+        }
         boolean begins = first != null && (onset == null || isMuchWorse(now, counts) || followsRecovery(first));
         if (first != null && begins) {
             before = percentBefore(now, first);
@@ -75,6 +85,14 @@ final class ErrorWindow {
         }
         Double earlier = percent(sum(Long.MIN_VALUE, now - 2 * BUCKET));
         return earlier != null ? earlier : percent(sum(Long.MIN_VALUE));
+    }
+
+    /** The window keeps the errors of an outage for a while, which must not lend its onset to the next one. */
+    private boolean isOver(long now) {
+        CallSummary during = sum(onsetReceived, lastError + 1);
+        double share = Math.clamp((double) during.errors() / Math.max(1, during.calls()), 0.1, 0.9);
+        return onset != null && now - lastError > PAUSE
+                && Math.pow(1 - share, (double) sum(lastError + 1).calls()) < CHANCE;
     }
 
     /** Reports of a few requests vary widely, so a new outage must exceed the failures so far beyond chance. */

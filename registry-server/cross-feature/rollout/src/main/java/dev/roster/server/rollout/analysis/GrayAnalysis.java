@@ -1,5 +1,7 @@
 package dev.roster.server.rollout.analysis;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class GrayAnalysis implements GrayJudge {
     /** By then a report has arrived, and the driver has acted. */
     private static final Duration LAG = Duration.ofSeconds(3);
+    private static final Duration AFTER_OUTAGE = Duration.ofSeconds(10);
     /** Once the other instances have served so many requests, a step waits until the chosen ones serve some. */
     private static final int BUSY_REQUESTS = 20;
 
@@ -47,6 +50,9 @@ public final class GrayAnalysis implements GrayJudge {
     private final MetricQueries queries;
     private final Stalls stalls;
     private final InstantSource clock;
+
+    /** Until when a dependency explained the failures of a service with a version. A new leader knows none, and rolls back. */
+    private final Cache<List<Object>, Instant> excused = Caffeine.newBuilder().maximumSize(2000).build();
 
     public GrayAnalysis(Store store, ServedRequests requests, DependencyFaults faults, MetricQueries queries,
             Stalls stalls, InstantSource clock) {
@@ -114,7 +120,7 @@ public final class GrayAnalysis implements GrayJudge {
                 release.item());
         Limits limits = Limits.of(release.bake());
         Judgement worst = gathered.services().entrySet().stream().map(one -> {
-            Judgement judgement = excused(Analysis.of(limits, one.getValue()), one.getKey(), one.getValue());
+            Judgement judgement = withoutOutages(release, limits, one.getKey(), one.getValue());
             return judgement.equals(Judgement.NO_REQUESTS)
                     ? judgement
                     : new Judgement(judgement.kind(), judgement.message() + " (service " + one.getKey().name() + ")");
@@ -163,13 +169,28 @@ public final class GrayAnalysis implements GrayJudge {
     }
 
     /** Without other instances to compare with, the outage of a dependency looks like a bad change. */
-    private Judgement excused(Judgement judgement, ServiceKey service, Evidence evidence) {
-        return !judgement.failed()
-                || evidence.baseline().between(evidence.candidate().first() - LAG.toMillis(), 0).calls() > 0
-                        ? judgement
-                        : faults.of(service).map(called -> new Judgement(Judgement.Kind.SUSPECT,
-                                judgement.message() + ", but its calls to " + called + " fail for another cause"))
-                                .orElse(judgement);
+    private Judgement withoutOutages(GrayRelease release, Limits limits, ServiceKey service, Evidence evidence) {
+        Judgement all = Analysis.of(limits, evidence);
+        if (!all.failed()
+                || evidence.baseline().between(evidence.candidate().first() - LAG.toMillis(), 0).calls() > 0) {
+            return all;
+        }
+        List<Object> key = List.of(release.item(), release.version(), service);
+        Optional<String> called = faults.of(service);
+        if (called.isPresent()) {
+            excused.put(key, clock.instant());
+            return new Judgement(Judgement.Kind.SUSPECT,
+                    all.message() + ", but its calls to " + called.get() + " fail for another cause");
+        }
+        Instant until = excused.getIfPresent(key);
+        if (until == null) {
+            return all;
+        }
+        long age = clock.millis() - until.toEpochMilli();
+        Judgement since = Analysis.of(limits, new Evidence(evidence.candidate().since(age), evidence.baseline()));
+        return age < AFTER_OUTAGE.toMillis()
+                ? since.orWorse(new Judgement(Judgement.Kind.SUSPECT, "A service that it calls has just recovered"))
+                : since;
     }
 
     /** Returns whether its instances have never served a request or have stopped to, while the others do. */

@@ -52,7 +52,8 @@ final class InstanceSpans {
                 || (report.calls() > 0 && last.calls() > 0 && report.fails() != last.fails())
                 || (last.cut() == Cut.CHANGE && report.from().isAfter(last.from().plus(REFRESH)))) {
             spans.add(report.as(changed && report.cut() != Cut.START ? Cut.CHANGE : report.cut(), shared(report)));
-        } else {
+        } else if (report.calls() > 0 || !last.fails()) {
+            // Failures end with the last one, although an instance that gets no more requests goes on reporting.
             spans.set(spans.size() - 1, last.plus(report));
         }
         if (spans.size() > MAX_SPANS) {

@@ -75,6 +75,13 @@ public final class Causes implements GrayAnalysis.DependencyFaults {
             return new Chain(List.of(), cause);
         }
 
+        boolean isRestOf(Chain earlier) {
+            return cause.kind() == Kind.UNKNOWN || cause.kind() == Kind.UNREACHABLE
+                    ? earlier.cause.isLoss() || earlier.calls.size() > calls.size()
+                    : cause.isLoss() && !cause.instances().isEmpty() && earlier.cause.isLoss()
+                            && earlier.cause.instances().isEmpty();
+        }
+
         Chain behind(ServiceKey called) {
             return new Chain(Stream.concat(Stream.of(called), calls.stream()).toList(), cause);
         }
@@ -121,12 +128,11 @@ public final class Causes implements GrayAnalysis.DependencyFaults {
                 chain.cause);
     }
 
-    /** The error rate of a service falls slowly, and outlasts a cause that is over. That does not make the cause unknown. */
+    /** The error rate of a service falls slowly, and outlasts a cause that is over, or only partly so. That does not change the cause. */
     private Chain outlasting(ServiceKey service, ErrorRate rate, Chain chain) {
         List<Object> failure = List.of(service, rate.since());
         Map.Entry<Chain, Instant> last = held.getIfPresent(failure);
-        if (last != null && Set.of(Kind.UNKNOWN, Kind.UNREACHABLE).contains(chain.cause.kind())
-                && (last.getKey().cause.isLoss() || last.getKey().calls.size() > chain.calls.size())
+        if (last != null && chain.isRestOf(last.getKey())
                 && rate.lastError().isBefore(last.getValue().plus(REPORT_DELAY))) {
             return last.getKey();
         }
@@ -138,9 +144,18 @@ public final class Causes implements GrayAnalysis.DependencyFaults {
     public Optional<String> of(ServiceKey service) {
         return Optional.ofNullable(requests.recent(service).served()).filter(served -> served.onset() != null)
                 .map(served -> diagnose(service, served))
-                .filter(one -> !one.calls().isEmpty() && one.cause().at() != null
-                        && one.cause().kind() != Kind.GRAY_RELEASE)
+                .filter(one -> !one.calls().isEmpty() && one.cause().kind() != Kind.GRAY_RELEASE
+                        && (one.cause().at() != null || failsByItself(one)))
                 .map(one -> one.calls().getFirst().name().value());
+    }
+
+    /** A caller's new version may send requests that fail. That is unlikely if the caller had worked with it. */
+    private boolean failsByItself(Diagnosis caller) {
+        ErrorRate called = requests.recent(caller.cause().service()).served();
+        return called != null && called.onset() != null
+                && new ChangeSuspects(store.view(), reports, caller.service()).arrivedBefore(new InstanceFailures(
+                        requests.recent(caller.service()).instances(), caller.rate().since(), clock.instant()))
+                        .isEmpty();
     }
 
     /** @param noticed when the service or its caller began to fail */

@@ -35,8 +35,8 @@ final class ChangeSuspects {
     private static final Duration AFTER_UNDO = Duration.ofSeconds(15);
     private static final int MAX_VERSIONS = 5;
 
-    private static final Set<DeliveryState> WITHOUT_EFFECT = Set.of(DeliveryState.NOT_USED, DeliveryState.OVERRIDDEN,
-            DeliveryState.NEEDS_RESTART);
+    /** A value that needs a restart for one bean may be in effect for another. */
+    private static final Set<DeliveryState> WITHOUT_EFFECT = Set.of(DeliveryState.NOT_USED, DeliveryState.OVERRIDDEN);
 
     private final ReadView view;
     private final ConfigView config;

@@ -40,6 +40,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GrayEvidenceTest extends TwoMembers {
     private static final ItemKey ITEM = new ItemKey(SHOP, new ItemName("orders"));
@@ -133,20 +135,26 @@ class GrayEvidenceTest extends TwoMembers {
         assertThat(release().status()).isEqualTo(Status.PROMOTED);
     }
 
-    @Test
-    void theOutageOfADependencyOnlyHoldsTheReleaseOfASingleInstance() {
+    @ParameterizedTest
+    @CsvSource({"0, PROMOTED", "25, ROLLED_BACK"})
+    void theOutageOfADependencyOnlyHoldsTheReleaseOfASingleInstance(int errorsAfterwards, Status outcome) {
         run(2, 25, 0);
         faulty = "inventory";
-        for (int second = 0; second < 15; second++) {
-            b.serve("1", 2, 25, second < 6 ? 0 : 25, 1);
-            run(1, 0, 0);
-        }
+        serveAlone(6, 0);
+        serveAlone(25, 25);
         assertThat(status().verdict()).isEqualTo("suspect");
 
         faulty = null;
-        run(1, 0, 0);
+        serveAlone(15, errorsAfterwards);
 
-        assertThat(release().status()).isEqualTo(Status.ROLLED_BACK);
+        assertThat(release().status()).isEqualTo(outcome);
+    }
+
+    private void serveAlone(int seconds, int errors) {
+        for (int second = 0; second < seconds; second++) {
+            b.serve("1", 2, 25, errors, 1);
+            run(1, 0, 0);
+        }
     }
 
     @Test

@@ -55,6 +55,29 @@ class RequestHistoryTest extends TwoMembers {
     }
 
     @Test
+    void anOutageSoonAfterAnotherHasItsOwnOnset() {
+        serve(a, 20, 0);
+        serve(a, 10, 100);
+        serve(a, 6, 0);
+        Instant second = local.clock.instant();
+        serve(a, 6, 30);
+
+        assertThat(onset(a)).isEqualTo(second);
+    }
+
+    @Test
+    void anInstanceThatGetsNoMoreRequestsHasStoppedFailing() {
+        Instant failed = local.clock.instant();
+        for (int second = 0; second < 20; second++) {
+            a.serve("1", 1, second == 0 ? 10 : 0, second == 0 ? 10 : 0, 1);
+            a.history.send();
+            local.pass(Duration.ofSeconds(1));
+        }
+
+        assertThat(a.history.recent(ORDERS).instances().get("1-1").getLast().to()).isEqualTo(failed);
+    }
+
+    @Test
     void timeWithoutReportsIsAGapAndADayLaterAllIsForgotten() {
         serve(a, 1, 0);
         local.pass(Duration.ofMinutes(30).minusSeconds(1));
