@@ -14,7 +14,6 @@ import dev.roster.server.config.ItemDifference;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.store.Store;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.NotAudited;
@@ -35,13 +34,11 @@ import org.springframework.web.bind.annotation.RestController;
 /** Changes several items atomically. */
 @RestController
 final class ChangesController {
-    private final Store store;
     private final ConfigReleases releases;
     private final Previews previews;
 
-    ChangesController(Store store, ConfigReleases releases, Previews previews) {
+    ChangesController(ConfigReleases releases, Previews previews) {
         this.previews = previews;
-        this.store = store;
         this.releases = releases;
     }
 
@@ -86,7 +83,7 @@ final class ChangesController {
                 .preview(caller, PublicationReader.changes(where, request.changes()),
                         Emergency.of(caller, where, request.emergency(), 0))
                 .stream()
-                .map(next -> ItemDifference.of(store.view(), next, true))
+                .map(next -> ItemDifference.of(releases.findRelease(caller, next.item()).orElse(null), next, true))
                 .toList();
         return new ConfigPreview(Previews.changes(changes), previews.rejections(caller, changes));
     }
