@@ -497,6 +497,12 @@ public final class ConfigReleases {
      */
     public record Published(Release release, boolean first, List<ItemUndo.Note> kept) {}
 
+    /** Compares a previewed version with the current one. */
+    public ItemDifference difference(Caller caller, Release next) {
+        caller.require(Role.READER, next.item().place());
+        return ItemDifference.of(store.view(), next, true);
+    }
+
     /** Returns a warning if a new or previewed version brings back values that turned out badly. */
     public Optional<String> warning(Release next) {
         return BadVersions.revivedBy(store.view(), next);

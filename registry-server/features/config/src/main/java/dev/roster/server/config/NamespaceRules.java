@@ -10,7 +10,6 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Numbers;
@@ -18,7 +17,6 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
@@ -89,9 +87,6 @@ public final class NamespaceRules {
      */
     public RolloutPolicy set(Caller caller, NamespaceName namespace, long expectedNumber, RolloutPolicy policy) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
-        if (policy.dataQuery() != null && DataVersion.NEWEST.isAfter(store.dataVersion())) {
-            throw new StoreException.UpgradeInProgressException();
-        }
         Key key = RolloutPolicy.key(namespace);
         ReadView view = Outcome.await(store.linearizableView());
         RolloutPolicy current = RolloutPolicy.of(view, namespace);

@@ -79,7 +79,7 @@ public final class UpgradeGate extends ForwardingStore {
 
     private static boolean hasNewFormat(Operation operation) {
         return switch (operation) {
-            case PutKey put -> Migrations.hasNewFormat(put.key());
+            case PutKey put -> Migrations.hasNewFormat(put.key(), put.value());
             case UpdateKey update -> Migrations.hasNewFormat(update.key());
             case Txn txn -> Stream.concat(txn.then().stream(), txn.otherwise().stream())
                     .anyMatch(UpgradeGate::hasNewFormat);

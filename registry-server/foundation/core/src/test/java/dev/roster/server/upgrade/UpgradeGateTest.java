@@ -54,6 +54,8 @@ class UpgradeGateTest {
                 () -> Outcome.await(gate.commit(new Txn(List.of(), List.of(), List.of(Txn.of(COMMIT))))),
                 () -> Outcome.await(gate.commit(Txn.of(UpdateKey.keepingLease(COMMIT.key(), Value.of("y"))))),
                 () -> new LargeTxn(gate, () -> 1, "parts/").commit(List.of(), large, (_, _) -> {}),
+                () -> Outcome.await(gate.commit(
+                        Txn.of(new PutKey(Key.of("config/rollout-policy/default"), Value.of(new byte[] {3}))))),
                 () -> gate.requireWritable(COMMIT.key()));
 
         writes.forEach(write -> assertThatThrownBy(write::run).isInstanceOf(UpgradeInProgressException.class));

@@ -11,6 +11,7 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
+import dev.roster.server.store.ValueReader;
 import java.util.List;
 
 /**
@@ -24,11 +25,18 @@ public final class Migrations {
 
     private static final List<Migration> ALL = List.of(GitMigrations.SOURCES, GitMigrations.APPLIED_COMMITS);
 
+    private static final KeyRange ROLLOUT_POLICIES = KeyRange.prefix("config/rollout-policy/");
+
     private Migrations() {}
 
     /** Returns whether the previous release cannot read what this one writes to a key. */
     public static boolean hasNewFormat(Key key) {
         return ALL.stream().anyMatch(migration -> migration.keys().contains(key));
+    }
+
+    /** Also knows the one record that keeps its old format unless it has a new field: a rollout policy with a data query. */
+    public static boolean hasNewFormat(Key key, Value value) {
+        return hasNewFormat(key) || (ROLLOUT_POLICIES.contains(key) && new ValueReader(value, 3).version() == 3);
     }
 
     /** Returns the value of a record in today's format. */

@@ -83,7 +83,7 @@ final class ChangesController {
                 .preview(caller, PublicationReader.changes(where, request.changes()),
                         Emergency.of(caller, where, request.emergency(), 0))
                 .stream()
-                .map(next -> ItemDifference.of(releases.findRelease(caller, next.item()).orElse(null), next, true))
+                .map(next -> releases.difference(caller, next))
                 .toList();
         return new ConfigPreview(Previews.changes(changes), previews.rejections(caller, changes));
     }
