@@ -142,6 +142,10 @@ class DescriptionTest extends ServerTest {
             } else {
                 Set<Integer> successes = new TreeSet<>(responses.keySet());
                 successes.removeIf(status -> status >= 300);
+                if (Stream.of(handler.getMethodParameters()).map(one -> one.getParameterAnnotation(RequestHeader.class))
+                        .anyMatch(header -> header != null && header.name().equals("Prefer"))) {
+                    assertThat(successes.remove(204)).as(name + " has a body only on request").isTrue();
+                }
                 assertThat(successes).as(name).isNotEmpty().isSubsetOf(200, 201, 202);
                 successes.forEach(status -> assertThat(
                         schemaName(map(description.content(responses.get(status), "application/json").get("schema"))))
