@@ -55,7 +55,7 @@ class UpgradeGateTest {
                 () -> Outcome.await(gate.commit(Txn.of(UpdateKey.keepingLease(COMMIT.key(), Value.of("y"))))),
                 () -> new LargeTxn(gate, () -> 1, "parts/").commit(List.of(), large, (_, _) -> {}),
                 () -> Outcome.await(gate.commit(
-                        Txn.of(new PutKey(Key.of("config/rollout-policy/default"), Value.of(new byte[] {3}))))),
+                        Txn.of(new PutKey(Key.of("config/rollout-policy/default"), Value.of(new byte[]{3}))))),
                 () -> gate.requireWritable(COMMIT.key()));
 
         writes.forEach(write -> assertThatThrownBy(write::run).isInstanceOf(UpgradeInProgressException.class));
