@@ -9837,7 +9837,7 @@ components:
         description: {type: string, minLength: 1, maxLength: 200, description: What it is for; required}
         ttl: {type: string, format: duration, default: PT12H, description: PT1M to P366D}
         secrets: {type: boolean, default: false, description: 'Whether it may read the secrets of its namespace; for callers who may, and admins of everything'}
-        renewableFor: {type: string, format: duration, description: 'For how long the application gets successors of it, to P3660D; left out for never'}
+        renewableFor: {type: string, format: duration, description: 'How long the application can renew it, at most P3660D; P0D for never. The default is three years with a password or single sign-on, and otherwise never'}
     ConfigFormat: {type: string, enum: [yaml, properties, json, toml, xml, text]}
     Action: {type: string, enum: [published, rolled_back, deleted, staged, promoted]}
 

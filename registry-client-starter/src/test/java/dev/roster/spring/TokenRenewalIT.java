@@ -57,7 +57,7 @@ class TokenRenewalIT {
     void staysRegisteredWithRenewalAndIsWarnedWithout(CapturedOutput log) throws IOException {
         RosterClient admin = ROSTER.client();
         String first = issue("renewing", Duration.ofDays(365));
-        issue("ending", null);
+        issue("ending", Duration.ZERO);
         try (ConfigurableApplicationContext renewing = run("renewing");
                 ConfigurableApplicationContext ending = run("ending")) {
             await().atMost(SOON).until(() -> admin.registry().find("renewing").isPresent());

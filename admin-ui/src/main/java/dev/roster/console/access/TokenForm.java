@@ -31,7 +31,7 @@ record TokenForm(String description, Duration lifetime, boolean secrets, Duratio
     static final List<Duration> RENEWABLE = List.of(Duration.ZERO, Duration.ofDays(90), Duration.ofDays(366),
             YEAR.multipliedBy(3), Duration.ofDays(3660));
 
-    /** Returns the defaults: renewable, and valid for a year, as with the command {@code app}. */
+    /** Returns the defaults: valid for a year and renewable for three, as with the command {@code app}. */
     static TokenForm of(String application, boolean secrets) {
         return new TokenForm(application, YEAR, secrets, YEAR.multipliedBy(3));
     }
@@ -40,7 +40,7 @@ record TokenForm(String description, Duration lifetime, boolean secrets, Duratio
         return issuer.ask(
                 ApiCall.post("/namespaces/{ns}/applications/{application}/tokens", namespace, application)
                         .body(new ApplicationTokenRequest(description, lifetime, secrets,
-                                renewableFor.isZero() ? null : renewableFor)),
+                                renewableFor)),
                 IssuedToken.class);
     }
 

@@ -29,8 +29,8 @@ import tools.jackson.core.type.TypeReference;
 /** Registers an application with a running server, and prints what to add to its configuration. */
 @Command(name = "app", description = "Creates a token for an application, and prints what to add to its pom.xml and application.yaml.", footer = "%nExample: bin/roster app orders --profiles=production")
 public final class AppCommand implements Callable<String> {
-    private static final String WARNING = "\nWarning: another token of %s %s, and this one %s. If it is to replace that "
-            + "one, run the command again with %s.";
+    private static final String NOT_RENEWABLE = "\nWarning: the application cannot renew this token. For one that it can, "
+            + "run the command with a name and password instead of a token.";
 
     @Mixin
     private final ServerConnection server = new ServerConnection();
@@ -52,7 +52,7 @@ public final class AppCommand implements Callable<String> {
     @Option(names = "--ttl", paramLabel = "TIME", description = "How long the token is valid, such as P90D. Default: a year.")
     private String ttl = "P365D";
 
-    @Option(names = "--renewable-for", paramLabel = "TIME", description = "How long the application may renew it, such as P730D. Default: never.")
+    @Option(names = "--renewable-for", paramLabel = "TIME", description = "How long the application may renew it, such as P730D, or P0D for never. Default: three years.")
     private @Nullable String renewableFor;
 
     @Option(names = "--file", paramLabel = "FILE", description = "Where to write the token. Default: NAME.token.")
@@ -75,13 +75,17 @@ public final class AppCommand implements Callable<String> {
         settings.put("profiles", profiles == null ? null : allProfiles);
         String notes = (allProfiles.isEmpty()
                 ? ""
-                : "\nIt reads the items of the profiles " + String.join(", ", allProfiles) + ".") + missingRights();
+                : "\nIt reads the items of the profiles " + String.join(", ", allProfiles) + ".") + missingSecrets();
         Map<String, Object> token = new HashMap<>(Map.of("description", name, "ttl", ttl, "secrets", secrets));
         token.put("renewableFor", renewableFor);
         server.call("PUT", application, Json.MAPPER.writeValueAsString(settings));
         try (InputStream answer = server.call("POST", application + "/tokens",
                 Json.MAPPER.writeValueAsString(token))) {
-            write(target, Json.MAPPER.readValue(answer.readAllBytes(), IssuedToken.class).secret());
+            IssuedToken issued = Json.MAPPER.readValue(answer.readAllBytes(), IssuedToken.class);
+            write(target, issued.secret());
+            if (renewableFor == null && issued.token().renewableUntil() == null) {
+                notes += NOT_RENEWABLE;
+            }
         }
         return """
                 The token of %s is in %s. Keep it out of version control.%s
@@ -119,18 +123,15 @@ public final class AppCommand implements Callable<String> {
         return all;
     }
 
-    /** Returns a warning for each right that another token of the application has, and the new one will lack. */
-    private String missingRights() throws IOException, Refused {
-        List<Token> others = AccessCommand.all(server, "/api/v1/tokens", new TypeReference<Page<Token>>() {}).stream()
-                .filter(token -> (namespace + ":" + name).equals(token.application())).toList();
-        StringBuilder warnings = new StringBuilder();
-        if (!secrets && others.stream().anyMatch(token -> token.secrets() || !token.secretNamespaces().isEmpty())) {
-            warnings.append(WARNING.formatted(name, "reads secrets", "does not", "--secrets"));
-        }
-        if (renewableFor == null && others.stream().anyMatch(token -> token.renewableUntil() != null)) {
-            warnings.append(WARNING.formatted(name, "can be renewed", "cannot", "--renewable-for=…"));
-        }
-        return warnings.toString();
+    /** Returns a warning if another token of the application reads secrets, and the new one will not. */
+    private String missingSecrets() throws IOException, Refused {
+        boolean isMissing = !secrets && AccessCommand.all(server, "/api/v1/tokens", new TypeReference<Page<Token>>() {})
+                .stream().filter(token -> (namespace + ":" + name).equals(token.application()))
+                .anyMatch(token -> token.secrets() || !token.secretNamespaces().isEmpty());
+        return isMissing
+                ? "\nWarning: another token of " + name + " reads secrets, and this one does not. If it is to replace "
+                        + "that one, run the command again with --secrets."
+                : "";
     }
 
     /** Creates the file with owner-only permissions from the start. */

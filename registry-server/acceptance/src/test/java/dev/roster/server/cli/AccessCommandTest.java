@@ -112,7 +112,7 @@ class AccessCommandTest extends ServerTest {
     void makesATokenThatItsApplicationCanRenew() throws IOException {
         Path file = directory.resolve("cli-billing.token");
 
-        assertThat(run("app", "cli-billing", "--ttl=P30D", "--renewable-for=P730D", "--file=" + file)).isZero();
+        assertThat(run("app", "cli-billing", "--file=" + file)).isZero();
 
         String token = Files.readString(file).strip();
         assertThat(send(withToken(get("/api/v1/tokens/current/renewal").POST(BodyPublishers.noBody()), token)).body())
@@ -124,13 +124,13 @@ class AccessCommandTest extends ServerTest {
         send(json(asAdmin("/api/v1/namespaces/default/configs/cli-vault"), "PUT",
                 "{\"format\": \"yaml\", \"content\": \"password: '{secret}hunter2'\"}").header("If-None-Match", "*"));
 
-        assertThat(run("app", "cli-vault", "--secrets", "--renewable-for=P730D", "--file=" + directory.resolve("1")))
+        assertThat(run("app", "cli-vault", "--secrets", "--file=" + directory.resolve("1")))
                 .isZero();
         assertThat(said()).doesNotContain("Warning");
         assertThat(run("app", "cli-vault", "--file=" + directory.resolve("2"))).isZero();
 
         assertThat(said()).contains("another token of cli-vault reads secrets, and this one does not",
-                "again with --secrets", "again with --renewable-for");
+                "again with --secrets");
         assertThat(readVault("1")).contains("hunter2");
         assertThat(readVault("2")).contains("{cipher}***");
     }

@@ -7,6 +7,7 @@ import dev.roster.api.security.ApplicationTokenRequest;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.Role;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -66,7 +67,8 @@ class ApplicationAccessPagesTest extends AdministrationTest {
         putGrants("shop", "group:payments", List.of(new Grant(Role.EDITOR, Grant.Kind.OWNER, "orders")));
         for (String name : List.of("orders", "stock")) {
             admin.grants().putApplication("shop", name, new ApplicationRequest(null));
-            admin.grants().issueToken("shop", name, new ApplicationTokenRequest("<b>" + name, null, null, null));
+            admin.grants().issueToken("shop", name,
+                    new ApplicationTokenRequest("<b>" + name, null, null, Duration.ZERO));
         }
 
         browser.signIn("admin").open(PAGE + "/orders");

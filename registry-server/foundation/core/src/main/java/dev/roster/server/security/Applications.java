@@ -42,6 +42,8 @@ public final class Applications {
     /** The longest period for which token renewal can be allowed. */
     static final Duration MAX_RENEWABLE = Duration.ofDays(3660);
 
+    private static final Duration DEFAULT_RENEWABLE = Duration.ofDays(3 * 365);
+
     /** The nominal role of an application token; its actual rights come from the application. */
     private static final Role ROLE = Role.APPLICATION;
 
@@ -137,8 +139,8 @@ public final class Applications {
      * @param ttl 1 min to 366 days; null means 12 hours
      * @param secrets whether it may read the secrets of its namespace; the caller must have that right, or be a global
      *     admin authenticated by password or single sign-on
-     * @param renewableFor how long the token can be renewed, at most 3,660 days; null for never. Requires a password
-     *     or single sign-on
+     * @param renewableFor how long the token can be renewed, at most 3,660 days; zero for never. Renewal requires a
+     *     password or single sign-on. With those null means three years, and otherwise never
      */
     public Issued issue(Caller caller, ApplicationName name, @Nullable String description, @Nullable Duration ttl,
             boolean secrets, @Nullable Duration renewableFor) {
@@ -148,20 +150,21 @@ public final class Applications {
         if (caller.means() == Caller.Means.NONE) {
             throw new AccessConflictException("security is disabled, so no token is needed");
         }
-        if (renewableFor != null && !caller.hasOwnLogin()) {
+        Duration renewable = Objects.requireNonNullElse(renewableFor,
+                caller.hasOwnLogin() ? DEFAULT_RENEWABLE : Duration.ZERO);
+        if (renewable.isPositive() && !caller.hasOwnLogin()) {
             throw ForbiddenException
                     .ofGiving("renewable tokens must be created with name and password, or single sign-on");
         }
-        if (renewableFor != null && (!renewableFor.isPositive() || renewableFor.compareTo(MAX_RENEWABLE) > 0)) {
-            throw new InvalidArgumentException("renewableFor", renewableFor,
-                    "more than 0, at most 3,660 days (P3660D)");
+        if (renewable.isNegative() || renewable.compareTo(MAX_RENEWABLE) > 0) {
+            throw new InvalidArgumentException("renewableFor", renewable, "0 to 3,660 days (P3660D)");
         }
         if (StoredApplication.find(Outcome.await(store.linearizableView()), name).isEmpty()) {
             throw new ApplicationNotFoundException(name);
         }
         Instant now = clock.instant();
         TokenScope scope = new TokenScope(name, Collections.emptySortedMap(),
-                renewableFor == null ? null : now.plus(renewableFor), null, null);
+                renewable.isZero() ? null : now.plus(renewable), null, null);
         return make(caller.name(), Tokens.checkDescription(description), now,
                 now.plus(Tokens.checkTtl(ttl)), right, scope, List.of());
     }

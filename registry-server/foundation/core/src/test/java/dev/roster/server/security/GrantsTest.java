@@ -267,7 +267,9 @@ class GrantsTest {
         fixture.tokens.revoke(ADMIN, second.token().id());
         assertThatExceptionOfType(UnauthenticatedException.class).as("a successor ends with any of its line")
                 .isThrownBy(() -> fixture.show(third.secret()));
-        Issued plain = applications.issue(ADMIN, ORDERS, "production", null, false, null);
+        assertThat(applications.issue(ADMIN, ORDERS, "production", null, false, null).token().scope().renewableUntil())
+                .as("by default").isEqualTo(fixture.instant().plus(Duration.ofDays(3 * 365)));
+        Issued plain = applications.issue(ADMIN, ORDERS, "production", null, false, Duration.ZERO);
         assertThatExceptionOfType(ForbiddenException.class)
                 .isThrownBy(() -> applications.renew(fixture.show(plain.secret())));
         assertThatExceptionOfType(AccessConflictException.class).isThrownBy(() -> applications.renew(ADMIN));

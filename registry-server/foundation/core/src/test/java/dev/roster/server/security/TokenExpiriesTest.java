@@ -19,7 +19,7 @@ class TokenExpiriesTest {
 
     @Test
     void reportsATokenInItsLastTwoWeeksWhileItIsUsed() {
-        Tokens.Issued issued = issue(Duration.ofDays(365), null);
+        Tokens.Issued issued = issue(Duration.ofDays(365), Duration.ZERO);
         useAfter(Duration.ofDays(350), issued);
         assertThat(reported()).isEmpty();
 
@@ -51,7 +51,7 @@ class TokenExpiriesTest {
         assertThat(reported()).containsExactly(first.token().scope().renewableUntil());
 
         fixture.tokens.revoke(SecurityFixture.ADMIN, first.token().id());
-        issue(Duration.ofDays(365), null);
+        issue(Duration.ofDays(365), Duration.ZERO);
         assertThat(reported()).containsExactly(second.token().scope().renewableUntil());
     }
 
