@@ -20,6 +20,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,15 +61,18 @@ final class AgentEnvironment {
             return;
         }
         String address = properties.address().getHostAddress();
-        for (URI server : Stream.of(properties.servers(), properties.consul().servers(), properties.etcd().servers())
-                .flatMap(List::stream).toList()) {
-            if (server.getHost().matches("(?i)localhost|127(\\.\\d+){3}|\\[::1]")) {
-                throw new StartRefusedException(
-                        "The agent would listen on " + address + " and open " + server
-                                + ", which is on loopback, to other machines.",
-                        "Remove roster.agent.address. Or name the server in roster.agent.servers by its address in the network.");
-            }
-        }
+        Map.of("servers", properties.servers(), "consul.servers", properties.consul().servers(), "etcd.servers",
+                properties.etcd().servers()).forEach((setting, servers) -> {
+                    for (URI server : servers) {
+                        if (server.getHost().matches("(?i)localhost|127(\\.\\d+){3}|\\[::1]")) {
+                            throw new StartRefusedException(
+                                    "The agent would listen on " + address + " and open " + server
+                                            + ", which is on loopback, to other machines.",
+                                    "Remove roster.agent.address. Or name the server in roster.agent." + setting
+                                            + " by its address in the network.");
+                        }
+                    }
+                });
         log.warn(
                 "The agent listens on {} without TLS: use that only for a network within this host, such as Docker's bridge",
                 address);

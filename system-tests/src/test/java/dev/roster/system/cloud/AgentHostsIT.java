@@ -141,10 +141,83 @@ class AgentHostsIT {
         eventually(() -> assertThat(passing("late")).containsExactly(first.address()));
     }
 
+    @Test
+    void etcdsClientsKeepWaitingThroughARestartOfAllMembers() throws Exception {
+        startServersAndAgents();
+        String direct = "--cacert=" + directory + "/tls/ca.crt --endpoints=https://" + servers.getFirst().address()
+                + ":2379 ";
+        List<Program> waiting = startWaiting("", direct);
+
+        servers.forEach(server -> roster.get(server).kill());
+        startServer(servers.getFirst());
+        eventually(() -> first.curl("--cacert", directory + "/tls/ca.crt",
+                "https://" + servers.getFirst().address() + ":2379/version"));
+        // The clients reconnect with a backoff, and must meet the member while it is alone.
+        await().during(Duration.ofSeconds(15)).atMost(TestHost.PATIENCE).failFast(() -> assertRunning(waiting))
+                .until(() -> true);
+        servers.stream().skip(1).forEach(this::startServer);
+        servers.forEach(this::awaitReady);
+
+        endWaiting(waiting);
+    }
+
+    @Test
+    void etcdsClientsKeepWaitingWhenTheirMemberIsCutOff() throws Exception {
+        startServersAndAgents();
+        List<Program> waiting = startWaiting("");
+        TestHost cutOff = server(
+                json(first.curl("-u", "admin:" + token, "localhost:2379/v2/stats/self")).required("name").asString());
+
+        servers.stream().filter(other -> other != cutOff)
+                .forEach(other -> cutOff.run(words("iptables -A INPUT -j DROP -s " + other.address())));
+
+        endWaiting(waiting);
+        for (String line : List.of("--endpoints=http://localhost:2379 endpoint status", "endpoint status --cluster",
+                "--endpoints=http://127.0.0.1:2379 endpoint hashkv")) {
+            assertThat(first.run(etcdctl(3, line))).contains("http://");
+        }
+    }
+
+    /** Starts {@code watch}, {@code lock} and {@code elect} with each of the options. Each waits for its own key. */
+    private List<Program> startWaiting(String... options) {
+        List<Program> waiting = new ArrayList<>();
+        for (String option : options) {
+            for (String command : List.of("watch %s/0", "lock --ttl=600 %s", "elect %s proposal")) {
+                String name = "waiting" + waiting.size();
+                eventually(() -> second.run(etcdctl(3, "put " + name + "/0 held")));
+                Program program = first.start(etcdctl(3, option + command.formatted(name)));
+                waiting.add(program);
+                eventually(() -> {
+                    if (command.startsWith("watch")) {
+                        second.run(etcdctl(3, "put " + name + "/0 held"));
+                        assertThat(program.output()).contains("held");
+                    } else {
+                        assertThat(second.run(etcdctl(3, "get --prefix --keys-only " + name)).split("\\s+")).hasSize(2);
+                    }
+                });
+            }
+        }
+        return waiting;
+    }
+
+    private static void assertRunning(List<Program> programs) {
+        assertThat(programs)
+                .allSatisfy(program -> assertThat(program.process().isAlive()).as(program::output).isTrue());
+    }
+
+    private void endWaiting(List<Program> waiting) {
+        for (int i = 0; i < waiting.size(); i++) {
+            String name = "waiting" + i;
+            eventually(() -> second.run(etcdctl(3, "--command-timeout=5s del " + name + "/0")));
+            // A lock and an election print the key that they now hold.
+            waiting.get(i).awaitOutput(i % 3 == 0 ? "DELETE\n" + name : name + "/");
+        }
+    }
+
     private void startServersAndAgents() throws Exception {
         consul = Tools.requireFromConda("consul", "consul");
         Stream.of("etcdctl", "curl").forEach(Tools::require);
-        jar = SampleProcess.jar("registry-server").toString();
+        jar = System.getProperty("roster.server.jar", SampleProcess.jar("registry-server").toString());
         network = new PodNetwork(directory.resolve("network"));
         for (String name : List.of("m1", "m2", "m3", "first", "second")) {
             hosts.add(new TestHost(network, name, directory));

@@ -18,6 +18,7 @@ import dev.roster.client.InstanceKeeper;
 import dev.roster.client.RosterClient;
 import dev.roster.client.Watched;
 import dev.roster.server.ServerTest;
+import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.registry.HeldInstances;
 import dev.roster.server.settings.AgentProperties;
@@ -343,5 +344,17 @@ class AgentProgramTest extends ServerTest {
                         agent.run(new DefaultApplicationArguments());
                     }).as(setting).hasStackTraceContaining(said);
                 });
+    }
+
+    @Test
+    void namesTheSettingThatHasAServerOnLoopback() {
+        MockEnvironment wrong = new MockEnvironment().withProperty("roster.agent.address", "0.0.0.0")
+                .withProperty("roster.agent.servers", "http://roster.invalid")
+                .withProperty("roster.agent.etcd.servers", "http://127.0.0.1:" + link.port());
+
+        assertThatThrownBy(
+                () -> new AgentEnvironment(Binder.get(wrong).bindOrCreate("roster.agent", AgentProperties.class)))
+                .isInstanceOfSatisfying(StartRefusedException.class,
+                        refusal -> assertThat(refusal.action()).contains("roster.agent.etcd.servers"));
     }
 }

@@ -8,6 +8,7 @@ import dev.roster.etcd.EmptyRequest;
 import dev.roster.etcd.HeaderResponse;
 import dev.roster.etcd.KeyValuePair;
 import dev.roster.server.ServerTest;
+import dev.roster.server.admission.CatchUp;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.CallPipelines;
@@ -66,6 +67,7 @@ class RunningCallTest extends ServerTest {
     private @Nullable String token;
     private @Nullable Status status;
     private boolean ready = true;
+    private boolean caughtUp = true;
     private boolean conversationClosed;
     private int requested;
     private long held;
@@ -106,6 +108,16 @@ class RunningCallTest extends ServerTest {
         start(echo());
 
         assertThat(end()).isEqualTo("UNAVAILABLE etcdserver: no leader");
+    }
+
+    @Test
+    void letsTheClientTryAgainBeforeTheMemberHasCaughtUp() throws InterruptedException {
+        leader = null;
+        caughtUp = false;
+
+        start(echo());
+
+        assertThat(end()).isEqualTo("UNAVAILABLE roster: this member is not ready; try again");
     }
 
     @Test
@@ -288,7 +300,8 @@ class RunningCallTest extends ServerTest {
         Headers headers = new Headers(() -> new ClusterState("c", "m", leader, 1, 1, List.of(), 1, true), () -> 1,
                 nanos::get);
         RunningCall<EmptyRequest> running = RunningCall.of(
-                new RunningCall.Context(gate, headers, new Statuses(gate), memory),
+                new RunningCall.Context(gate, headers, new Statuses(gate), memory,
+                        new CatchUp(() -> caughtUp, () -> false)),
                 call, new Client());
         running.start();
         return running;

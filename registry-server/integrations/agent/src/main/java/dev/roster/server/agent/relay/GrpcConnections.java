@@ -2,6 +2,7 @@ package dev.roster.server.agent.relay;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.MetaData;
+import org.eclipse.jetty.http2.HTTP2Connection;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
@@ -19,6 +20,13 @@ final class GrpcConnections extends HTTP2CServerConnectionFactory {
         setInitialStreamRecvWindow(GrpcRelay.WINDOW_BYTES);
         // Go's client sends a ping for each response, to measure the bandwidth.
         setRateControlFactory(new RateControl.Factory() {});
+    }
+
+    @Override
+    public Connection newConnection(Connector connector, EndPoint endPoint) {
+        HTTP2Connection connection = (HTTP2Connection) super.newConnection(connector, endPoint);
+        UrlAuthorityDecoder.installIn(connection.getSession().getParser());
+        return connection;
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.InputStreamResponseListener;
@@ -45,7 +46,16 @@ final class GrpcRelay implements AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final String STATUS = "grpc-status";
+    private static final String MESSAGE = "grpc-message";
     private static final String UNAVAILABLE = "14";
+
+    /** The calls of a watch or a lease. Go's client repeats them without a pause, unless the error is "no leader". */
+    private static final Pattern RESUMED = Pattern
+            .compile("/etcdserverpb\\.(Watch/Watch|Lease/LeaseKeepAlive|Auth/Authenticate)");
+    private static final Duration RESUME_PAUSE = Duration.ofMillis(250);
+
+    /** How long the other members may take to elect a leader, until the agent's probes have seen it. */
+    private static final Duration ELECTION = Duration.ofSeconds(15);
 
     private final Servers servers;
     private final HttpClient client;
@@ -100,6 +110,7 @@ final class GrpcRelay implements AutoCloseable {
                     return;
                 }
             }
+            pauseIfResumed(exchange);
             throw servers.noServer(failure);
         } finally {
             calls.release();
@@ -126,7 +137,7 @@ final class GrpcRelay implements AutoCloseable {
             if (response.getStatus() != 200 || UNAVAILABLE.equals(response.getHeaders().get(STATUS))) {
                 servers.askLast(server);
             }
-            pass(exchange, response, body);
+            pass(exchange, server, response, body);
             return null;
         } catch (ExecutionException | TimeoutException e) {
             String failure = server + ": " + Objects.requireNonNullElse(e.getCause(), e);
@@ -160,8 +171,9 @@ final class GrpcRelay implements AutoCloseable {
         }).body(new Body(exchange.source(), exchange.header("Content-Type")));
     }
 
-    private static void pass(Exchange exchange, Response response, InputStream body) throws IOException {
-        exchange.begin(response.getStatus(), response.getHeaders());
+    private void pass(Exchange exchange, Upstream server, Response response, InputStream body)
+            throws IOException, InterruptedException {
+        exchange.begin(response.getStatus(), forClient(exchange, server, response.getHeaders()));
         if (response.getStatus() != 200 || response.getHeaders().contains(STATUS)) {
             exchange.end(ByteBuffer.allocate(0));
             return;
@@ -173,16 +185,34 @@ final class GrpcRelay implements AutoCloseable {
             } else {
                 exchange.copy(body);
             }
-            trailers.add(Objects.requireNonNullElse(response.getTrailers(), HttpFields.EMPTY));
+            trailers.add(
+                    forClient(exchange, server, Objects.requireNonNullElse(response.getTrailers(), HttpFields.EMPTY)));
         } catch (IOException e) {
             if (exchange.hasFailed()) {
                 throw e;
             }
         }
         if (!trailers.contains(STATUS)) {
-            trailers.put(STATUS, UNAVAILABLE).put("grpc-message", "The agent has lost its connection to the server");
+            trailers.put(STATUS, UNAVAILABLE).put(MESSAGE, "The agent has lost its connection to the server");
         }
         exchange.end(ByteBuffer.allocate(0));
+    }
+
+    /** Lets a client resume at another server, unless none has had a leader for a while. */
+    private HttpFields forClient(Exchange exchange, Upstream server, HttpFields fields) throws InterruptedException {
+        if (!"etcdserver: no leader".equals(fields.get(MESSAGE)) || !RESUMED.matcher(exchange.path()).matches()
+                || !servers.hadLeaderWithin(ELECTION)) {
+            return fields;
+        }
+        servers.askLast(server);
+        Thread.sleep(RESUME_PAUSE);
+        return HttpFields.build(fields).put(MESSAGE, "The agent's server has lost its leader");
+    }
+
+    private static void pauseIfResumed(Exchange exchange) throws InterruptedException {
+        if (RESUMED.matcher(exchange.path()).matches()) {
+            Thread.sleep(RESUME_PAUSE);
+        }
     }
 
     /** Responds with a status and no message. */
@@ -192,7 +222,7 @@ final class GrpcRelay implements AutoCloseable {
             case UNAUTHENTICATED, CROSS_SITE -> "7";
             case OVERLOADED, NO_SERVER, OUTCOME_UNKNOWN -> UNAVAILABLE;
         });
-        exchange.setHeader("grpc-message", String.valueOf(error.getMessage()).replaceAll("[^ -~]|%", "?"));
+        exchange.setHeader(MESSAGE, String.valueOf(error.getMessage()).replaceAll("[^ -~]|%", "?"));
         exchange.respond(200, "application/grpc", ByteBuffer.allocate(0));
     }
 

@@ -74,6 +74,7 @@ public final class Servers implements FailureSource, AutoCloseable {
     private final List<Upstream> order = new ArrayList<>();
     private final Map<Upstream, String> away = new LinkedHashMap<>();
     private final Set<Upstream> leaderless = new HashSet<>();
+    private Instant leaderSeenAt = Instant.MIN;
     private @Nullable Instant allAwaySince;
     private CountDownLatch back = new CountDownLatch(0);
     private boolean closed;
@@ -201,6 +202,11 @@ public final class Servers implements FailureSource, AutoCloseable {
         return !leaderless.containsAll(reachable());
     }
 
+    /** Returns whether a probe has found a server with a leader within that time. */
+    synchronized boolean hadLeaderWithin(Duration time) {
+        return leaderSeenAt.isAfter(clock.instant().minus(time));
+    }
+
     private synchronized boolean isAway(Upstream server) {
         return away.containsKey(server);
     }
@@ -323,6 +329,9 @@ public final class Servers implements FailureSource, AutoCloseable {
     private synchronized boolean noteLeader(Upstream server, int probesWithout) {
         if (probesWithout == 0) {
             leaderless.remove(server);
+            if (!isAway(server)) {
+                leaderSeenAt = clock.instant();
+            }
             return false;
         }
         leaderless.add(server);

@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.etcd.v3;
 
+import dev.roster.server.admission.CatchUp;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.HttpExchange;
@@ -27,8 +28,9 @@ public final class EtcdV3 {
     }
 
     /** Returns the routes to all calls of some services. */
-    public static Routes routes(CallPipeline gate, Headers headers, List<EtcdService> services, ResponseMemory memory) {
-        EtcdV3 all = new EtcdV3(new RunningCall.Context(gate, headers, new Statuses(gate), memory));
+    public static Routes routes(CallPipeline gate, Headers headers, List<EtcdService> services, ResponseMemory memory,
+            CatchUp catchUp) {
+        EtcdV3 all = new EtcdV3(new RunningCall.Context(gate, headers, new Statuses(gate), memory, catchUp));
         services.forEach(service -> service.calls().forEach(all::add));
         HttpHandler gateway = all::serve;
         return new Routes(Protocol.ETCD,

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.etcd.v3;
 
 import com.google.protobuf.Message;
+import dev.roster.server.admission.CatchUp;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Limit;
@@ -19,7 +20,12 @@ import java.util.concurrent.RejectedExecutionException;
 abstract sealed class RunningCall<Q extends Message> implements Executor permits RunningRequest, RunningStream {
 
     /** What all calls share. */
-    record Context(CallPipeline gate, Headers headers, Statuses statuses, ResponseMemory memory) {}
+    record Context(CallPipeline gate, Headers headers, Statuses statuses, ResponseMemory memory, CatchUp catchUp) {
+        /** A member of etcd serves no client before that, or while it stops, so clients expect no "no leader" then. */
+        boolean hasJoined() {
+            return catchUp.isReached() && !gate.isStopping();
+        }
+    }
 
     final Context context;
     final Transport transport;
@@ -98,6 +104,18 @@ abstract sealed class RunningCall<Q extends Message> implements Executor permits
     }
 
     final void close(Status status) {
+        if (status.equals(Statuses.NO_LEADER)) {
+            closeWithoutLeader();
+        } else {
+            end(status);
+        }
+    }
+
+    void closeWithoutLeader() {
+        end(context.hasJoined() ? Statuses.NO_LEADER : Statuses.NOT_READY);
+    }
+
+    final void end(Status status) {
         if (!over) {
             cancel();
             transport.close(status);

@@ -29,6 +29,9 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
     /** How long a stream stays open only to report that its caller is unauthenticated. */
     private static final int REFUSING_SECONDS = 5;
 
+    /** How long a member that is not ready keeps a stream, since Go's client opens the next without a pause. */
+    private static final int RETRY_MILLIS = 250;
+
     private final Call.Streaming<Q> call;
 
     /** Holds the caller's share of streams until it is completed. */
@@ -48,6 +51,10 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
 
     @Override
     void onStart() {
+        if (!context.catchUp().isReached()) {
+            closeWithoutLeader();
+            return;
+        }
         Credentials shown = call.renewsOnly() ? Tickets.forRenewal(transport.credentials()) : transport.credentials();
         var _ = context.gate().call(call.operation(), transport.peer(), shown, caller -> {
             execute(() -> begin(call.opener().apply(caller, this)));
@@ -78,6 +85,19 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
             begin(new Refusing(refusal.apply(status), status));
         } else {
             close(status);
+        }
+    }
+
+    /** Only a client that has required a leader gets the status at which it gives up. */
+    @Override
+    void closeWithoutLeader() {
+        if (context.hasJoined() && lacksLeader()) {
+            end(Statuses.NO_LEADER);
+        } else if (conversation != null) {
+            end(Statuses.NOT_READY);
+        } else {
+            var _ = transport.peer().executor().schedule(() -> end(Statuses.NOT_READY), RETRY_MILLIS,
+                    TimeUnit.MILLISECONDS);
         }
     }
 

@@ -37,6 +37,8 @@ public final class Statuses {
     static final Status ANSWER_DROPPED = roster(Status.RESOURCE_EXHAUSTED,
             "too many large responses at once; the call was executed, and its response dropped");
     static final Status NO_LEADER = etcd(Status.UNAVAILABLE, "no leader");
+    /** Go's client ends a watch at the text of {@link #NO_LEADER}, and resumes it after any other UNAVAILABLE. */
+    static final Status NOT_READY = roster(Status.UNAVAILABLE, "this member is not ready; try again");
     static final Status NO_CREDENTIALS = etcd(Status.INVALID_ARGUMENT, "user name is empty");
     static final Status WRONG_PASSWORD = etcd(Status.INVALID_ARGUMENT,
             "authentication failed, invalid user ID or password");

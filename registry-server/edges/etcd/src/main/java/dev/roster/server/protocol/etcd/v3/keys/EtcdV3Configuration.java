@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.etcd.v3.keys;
 
+import dev.roster.server.admission.CatchUp;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.kv.KeyElections;
 import dev.roster.server.kv.KeyLeases;
@@ -60,7 +61,8 @@ class EtcdV3Configuration {
     }
 
     @Bean
-    Routes etcdV3Routes(Headers headers, List<EtcdService> services, SharedSettings shared, MeterRegistry meters) {
-        return EtcdV3.routes(gate, headers, services, new ResponseMemory(shared.memoryBytes(), meters));
+    Routes etcdV3Routes(Headers headers, List<EtcdService> services, SharedSettings shared, MeterRegistry meters,
+            CatchUp catchUp) {
+        return EtcdV3.routes(gate, headers, services, new ResponseMemory(shared.memoryBytes(), meters), catchUp);
     }
 }
