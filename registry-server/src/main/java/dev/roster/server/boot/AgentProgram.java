@@ -9,6 +9,7 @@ import dev.roster.server.agent.cache.AnswerCache;
 import dev.roster.server.agent.cache.TokenIdentity;
 import dev.roster.server.agent.dns.ServiceMirror;
 import dev.roster.server.agent.relay.Callers;
+import dev.roster.server.agent.relay.ConsulRecovery;
 import dev.roster.server.agent.relay.ConsulRelay;
 import dev.roster.server.agent.relay.ConsulReports;
 import dev.roster.server.agent.relay.ConsulSessions;
@@ -174,10 +175,11 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         if (properties.etcd().enabled()) {
             serveEtcd(host, relay);
         }
+        ServiceMirror mirror = properties.dns() ? serveDns(host) : null;
+        // After the other ports, on which the health of the services that it checks may depend.
         if (properties.consul().enabled()) {
             serveConsul(host, relay);
         }
-        ServiceMirror mirror = properties.dns() ? serveDns(host) : null;
         String files = properties.files();
         Renderer renderer = files == null ? null : render(host, AgentEnvironment.folder("files", files));
         Registrations instances = properties.services() != null || properties.dockerSocket() != null
@@ -242,11 +244,15 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
                 InetAddress::getAllByName, System::nanoTime, threads));
         ConsulSessions sessions = start(new ConsulSessions(reports, store, host::ownAuthorization, threads));
         ConsulWrites writes = start(new ConsulWrites(servers, services, store, node, clock, threads));
-        ConsulRelay consul = new ConsulRelay(relay, servers, services, sessions, writes, node);
+        ConsulRecovery recovery = new ConsulRecovery(reports, services, store, host::ownAuthorization);
+        jobs.add(Job.every("agent-consul-recovery", Duration.ofSeconds(2), recovery::retry).startingAtOnce());
+        ConsulRelay consul = new ConsulRelay(relay, servers, services, sessions, writes, recovery, node);
         consul.noteCaller(host.anonymousAuthorization());
         jobs.add(Job.every("agent-consul", Duration.ofSeconds(2), consul::flush));
         int port = listen("roster.agent.consul.port", properties.consul().port(),
                 address -> new Listener(address, relay, consul, executor));
+        services.start();
+        started.push(services::beforeStop);
         log.info("The agent serves Consul's clients on port {} for the servers {}, and registers them with the host {}",
                 port, urls, node);
     }

@@ -68,6 +68,10 @@ record Application(Clients clients, String line) {
         if (shortIntervals) {
             properties.addAll(SHORT_INTERVALS);
         }
+        return start(directory, properties);
+    }
+
+    SpringProcess start(Path directory, List<String> properties) throws IOException {
         return SpringProcess.start(SOURCE, "branch.Branch", jars(), directory.resolve(name()), properties);
     }
 

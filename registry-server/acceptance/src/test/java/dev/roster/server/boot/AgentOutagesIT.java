@@ -2,7 +2,9 @@ package dev.roster.server.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.server.protocol.Protocol;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -267,12 +269,12 @@ class AgentOutagesIT extends AgentWithProtocols {
     }
 
     @Test
-    void showsADeadHostWithANodeCheckAsCritical() {
+    void showsADeadHostWithANodeCheckAsCritical() throws IOException {
         Agent agent = agent("127.0.0.72").start();
         agent.put(REGISTER, service());
         agent.put("agent/check/register", "{'Name':'$-node','TTL':'1h','Status':'passing'}");
 
-        agent.halt();
+        agent.kill();
 
         eventually(() -> assertThat(atServer("GET", "health/node/127-0-0-72", "").body())
                 .contains("Agent not live").doesNotContain("Agent alive"));
@@ -280,12 +282,12 @@ class AgentOutagesIT extends AgentWithProtocols {
     }
 
     @Test
-    void showsADeadHostWithoutServicesAsCriticalUntilItReturns() {
+    void showsADeadHostWithoutServicesAsCriticalUntilItReturns() throws IOException {
         Agent agent = agent("127.0.0.73").start();
         agent.put("agent/check/register", "{'Name':'$-node','TTL':'1h','Status':'passing'}");
         assertThat(serfHealth("127-0-0-73")).containsExactly("passing");
 
-        agent.halt();
+        agent.kill();
         eventually(() -> assertThat(serfHealth("127-0-0-73")).containsExactly("critical"));
 
         assertThat(tree(agent.start().ask("agent/checks")).propertyNames()).contains(name + "-node")
@@ -296,12 +298,12 @@ class AgentOutagesIT extends AgentWithProtocols {
     }
 
     @Test
-    void showsADeadHostAsCriticalBesideAServiceWithoutTheAgent() {
+    void showsADeadHostAsCriticalBesideAServiceWithoutTheAgent() throws IOException {
         tree(atServer("PUT", REGISTER, "{'Name':'$','ID':'$-direct','Address':'127.0.0.74'}"));
         Agent agent = agent("127.0.0.74").start();
         agent.put(REGISTER, "{'Name':'$'}");
 
-        agent.halt();
+        agent.kill();
 
         eventually(() -> assertThat(checks()).contains("127-0-0-74 serfHealth critical"));
         assertThat(serfHealth("127-0-0-74")).containsExactly("critical");
@@ -314,6 +316,66 @@ class AgentOutagesIT extends AgentWithProtocols {
                         .anyMatch(check -> check.path("Node").asString().equals(node)
                                 && check.path("CheckID").asString().equals("serfHealth")))
                 .toList();
+    }
+
+    @Test
+    void resumesWithoutItsFolderWhatEachTokenMayChange() {
+        String narrow = narrowToken();
+        Agent agent = agent("127.0.0.76").start();
+        agent.put(REGISTER, service());
+        agent.put(REGISTER, "{'Name':'$','Port':81}");
+        agent.put(REGISTER, "{'Name':'other-$','Check':{" + httpCheck() + "}}");
+        eventually(() -> assertThat(checks()).contains("127-0-0-76 service:$ passing"));
+
+        agent.withoutFolder().start();
+        healthStatus = 429;
+        tree(agent.consul(narrow, "GET", "catalog/services", ""));
+        eventually(() -> assertThat(checks()).contains("127-0-0-76 service:$ warning"));
+        assertThat(atServer("GET", "health/checks/other-$", "").body()).doesNotContain("warning");
+
+        tree(agent.start().ask("catalog/services"));
+        eventually(() -> assertThat(atServer("GET", "health/checks/other-$", "").body()).contains("warning"));
+        agent.put("agent/service/deregister/other-$", "");
+    }
+
+    @Test
+    void tellsAClientToRegisterAgainIfItsCheckCannotBeResumed() throws Exception {
+        String secret = "{'Name':'$','Checks':[{'TTL':'1h'},{'Header':{'Key':['hunter2']}," + httpCheck() + "}]}";
+        Agent agent = agent("127.0.0.77").start();
+        agent.put(REGISTER, secret);
+        agent.put(REGISTER, "{'Name':'$','ID':'$-post','Check':{'Method':'POST'," + httpCheck() + "}}");
+        try (HttpClient other = HttpClient.newBuilder().localAddress(InetAddress.getByName("127.0.0.78")).build()) {
+            tree(other.send(
+                    json(request(port(Protocol.CONSUL), "/v1/" + REGISTER).header("X-Consul-Token", adminToken())
+                            .header("Roster-Agent-Host", "127.0.0.77").header("Roster-Agent-Loopback", "true"), "PUT",
+                            expand("{'Name':'$','ID':'$-elsewhere','Check':{" + httpCheck() + "}}")).build(),
+                    HttpResponse.BodyHandlers.ofString()));
+        }
+        assertThat(
+                send(withToken(get("/api/v1/namespaces/default/services/" + name + "/instances"), adminToken())).body())
+                .contains(name + "-elsewhere").doesNotContain("hunter2");
+
+        agent.withoutFolder().start();
+
+        assertThat(agent.consul(adminToken(), "PUT", "agent/check/pass/service:$:1", "").statusCode()).isEqualTo(404);
+        assertThat(instances()).isEmpty();
+        agent.put(REGISTER, secret);
+        agent.put("agent/check/pass/service:$:1", "");
+        eventually(() -> assertThat(checks()).hasSize(3).allMatch(check -> check.endsWith("passing")));
+    }
+
+    @Test
+    void extendsATtlOnlyWhileTheAgentIsStopped() {
+        Agent agent = agent("127.0.0.79").start();
+        agent.put(REGISTER, "{'Name':'$','Check':{'TTL':'5s'}}");
+        agent.put("agent/check/pass/service:$", "");
+
+        agent.halt();
+        Awaitility.await().atMost(PATIENCE).during(Duration.ofSeconds(8))
+                .until(() -> checks().contains("127-0-0-79 service:$ passing"));
+
+        tree(agent.start().ask("catalog/services"));
+        Awaitility.await().atMost(PATIENCE).until(() -> checks().contains("127-0-0-79 service:$ critical"));
     }
 
     @Test

@@ -206,7 +206,7 @@ class AgentProtocolsIT extends AgentWithProtocols {
         tree(agent.consul(token, "PUT", "agent/service/register", service()));
         awaitChecks("127-0-0-36 serfHealth passing", "127-0-0-36 service:$ passing");
 
-        agent.halt();
+        agent.kill();
 
         awaitChecks("127-0-0-36 serfHealth critical", "127-0-0-36 service:$ passing");
         assertThat(tree(atServer("GET", "health/service/$?passing", ""))).isEmpty();

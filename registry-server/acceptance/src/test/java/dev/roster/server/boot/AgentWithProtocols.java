@@ -192,6 +192,19 @@ abstract class AgentWithProtocols extends ServerTest {
             }
         }
 
+        /** Stops it without a last report. */
+        void kill() throws IOException {
+            consulLink.cut();
+            halt();
+            consulLink.mend();
+        }
+
+        /** Stops it, and gives its next start an empty folder. */
+        Agent withoutFolder() {
+            halt();
+            return with("cache.directory", directory.resolve(UUID.randomUUID().toString()));
+        }
+
         private void stop() {
             channel.shutdownNow();
             halt();

@@ -15,6 +15,7 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
@@ -22,12 +23,13 @@ import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
+import dev.roster.server.store.TxnLeases;
 import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,9 @@ public final class InstanceHealth {
      * <p>Of it {@link CheckState#MAX_OUTPUT_CHARACTERS} are kept.
      */
     public static final int MAX_OUTPUT_CHARACTERS = 4096;
+
+    /** A longer TTL is not extended, since it would begin again and so hide a missing report for long. */
+    private static final Duration MAX_EXTENDED_TTL = Duration.ofMinutes(5);
 
     /** The output of a check whose instance gave no reason. */
     private static final String UNEXPLAINED = "the instance gave no reason";
@@ -96,6 +101,21 @@ public final class InstanceHealth {
         String said = output.isBlank() && status != CheckStatus.PASSING ? UNEXPLAINED : output;
         if (isNews(instance, known, status, said)) {
             record(instance, known.check(), status, said);
+        }
+    }
+
+    /**
+     * Gives an instance more time for the next report of each short TTL check, because its agent is down. Zero ends
+     * that, and gives each one ordinary TTL.
+     */
+    public void extendReports(Caller caller, RegisteredInstance instance, Duration extra) {
+        caller.require(Role.APPLICATION, instance.key().service().place());
+        for (Check check : instance.registration().checks()) {
+            if (check.method() instanceof CheckMethod.Report(Duration ttl) && ttl.compareTo(MAX_EXTENDED_TTL) <= 0) {
+                Key key = RegistryKeys.of(instance.key(), check.id());
+                leaseOf(key).filter(lease -> !lease.ttl().equals(ttl.plus(extra)))
+                        .ifPresent(lease -> attach(key, ttl.plus(extra), List.of(lease.id())));
+            }
         }
     }
 
@@ -207,16 +227,26 @@ public final class InstanceHealth {
 
     /** Returns whether the previous report was still valid. */
     private boolean renew(Key key, Duration ttl) {
-        LeaseId known = store.view().find(key).map(KeyValue::lease).orElse(LeaseId.NONE);
-        if (!known.isNone() && Outcome.await(store.keepAlive(Set.of(known))).isEmpty()) {
+        Optional<Lease> known = leaseOf(key);
+        List<LeaseId> ids = known.map(Lease::id).stream().toList();
+        if (known.filter(lease -> lease.ttl().equals(ttl)).isPresent()
+                && Outcome.await(store.keepAlive(ids)).isEmpty()) {
             return true;
         }
-        LeaseId lease = drawLease();
-        var granted = store.grantWithNext(new GrantLease(lease, ttl));
-        var put = store.commit(Txn.of(new PutKey(key, Value.EMPTY, lease).withoutPrevious()));
-        Outcome.await(granted);
-        TxnResult _ = Outcome.await(put);
+        attach(key, ttl, ids);
         return false;
+    }
+
+    private Optional<Lease> leaseOf(Key key) {
+        return store.view().find(key).map(KeyValue::lease).flatMap(store::findLease);
+    }
+
+    /** Ends the previous lease, whose expiry would count towards self-preservation. */
+    private void attach(Key key, Duration ttl, List<LeaseId> previous) {
+        LeaseId lease = drawLease();
+        TxnResult _ = Outcome.await(store.commit(new Txn(List.of(),
+                List.of(new PutKey(key, Value.EMPTY, lease).withoutPrevious()), List.of(),
+                new TxnLeases(new GrantLease(lease, ttl), LeaseId.NONE, previous))));
     }
 
     private LeaseId drawLease() {

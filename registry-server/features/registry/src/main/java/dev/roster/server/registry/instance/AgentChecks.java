@@ -25,11 +25,17 @@ public final class AgentChecks {
     /** The request header with the milliseconds for which the agent has queued a write. */
     public static final String DELAY_HEADER = "Roster-Agent-Delay";
 
+    /** The request header that marks a caller on the agent's loopback. It counts only in a {@link Recovery}. */
+    public static final String LOOPBACK_HEADER = "Roster-Agent-Loopback";
+
     /** The response header that tells a failure of the cluster from Consul's other errors with status 500. */
     public static final String UNKNOWN_OUTCOME_HEADER = "Roster-Outcome-Unknown";
 
     /** Takes a {@link Report} by PUT, and returns a {@link Receipt}. */
     public static final String REPORT_PATH = "/v1/agent/roster/report";
+
+    /** Takes a {@link RecoveryRequest} by PUT, and returns a {@link Recovery}. */
+    public static final String RECOVERY_PATH = "/v1/agent/roster/recovery";
 
     /** The response header that marks a session as one that ends unless the agent reports. */
     public static final String SESSION_HEADER = "Roster-Agent-Session";
@@ -39,8 +45,11 @@ public final class AgentChecks {
 
     public static final Duration REPORT_EVERY = Duration.ofSeconds(3);
 
-    /** How long a host counts as alive after a report. Covers a failover from a silent server, or an agent restart. */
+    /** How long a host counts as alive after a report. Covers a failover from a silent server. */
     public static final Duration ALIVE_FOR = Duration.ofSeconds(15);
+
+    /** How much longer the host and its TTL checks count as alive after the last report of an agent that stops. */
+    public static final Duration RESTART_GRACE = Duration.ofSeconds(45);
 
     private AgentChecks() {}
 
@@ -53,8 +62,34 @@ public final class AgentChecks {
      */
     public record Assignment(String service, String instance, List<Definition> checks, @Nullable String stamp) {}
 
-    /** Reports that the host is alive, with an entry for each check that the agent runs for the instance. */
-    public record Report(String service, String instance, List<Result> results, @Nullable String stamp) {}
+    /**
+     * Reports that the host is alive, with an entry for each check that the agent runs for the instance.
+     *
+     * @param stopping whether it asks for the {@link #RESTART_GRACE}
+     */
+    public record Report(String service, String instance, List<Result> results, @Nullable String stamp,
+            boolean stopping) {}
+
+    /**
+     * Asks for the host's instances, on behalf of an agent that has started without its folder.
+     *
+     * @param known those that it reports on already, each as {@code service/instance}
+     */
+    public record RecoveryRequest(List<String> known) {}
+
+    /**
+     * The host's other instances that the caller may change.
+     *
+     * @param removed those that were deregistered because a check cannot be resumed, each as {@code service/instance}
+     * @param complete false if there are more, which need other credentials
+     */
+    public record Recovery(List<Recovered> instances, List<String> removed, boolean complete) {}
+
+    /** An instance with all checks that the agent runs for it. */
+    public record Recovered(String service, String instance, List<LocalDefinition> checks, @Nullable String stamp) {}
+
+    /** A check with what its caller may reach. */
+    public record LocalDefinition(Definition check, boolean mayCallLoopback) {}
 
     /** The state of one check; the status is null while it has no result. */
     public record Result(String id, @Nullable CheckStatus status, String output) {}

@@ -17,6 +17,7 @@ public final class ConsulRelay extends ProtocolRelay {
     private final ConsulServices services;
     private final ConsulSessions sessions;
     private final ConsulWrites writes;
+    private final ConsulRecovery recovery;
     private final String host;
 
     /**
@@ -27,13 +28,14 @@ public final class ConsulRelay extends ProtocolRelay {
      * @param host the address by which other machines reach this one; it names the node
      */
     public ConsulRelay(Relay relay, Servers servers, ConsulServices services, ConsulSessions sessions,
-            ConsulWrites writes, String host) {
+            ConsulWrites writes, ConsulRecovery recovery, String host) {
         this.relay = relay;
         this.servers = servers;
         this.lookups = relay.consulLookups(servers);
         this.services = services;
         this.sessions = sessions;
         this.writes = writes;
+        this.recovery = recovery;
         this.host = host;
     }
 
@@ -55,7 +57,9 @@ public final class ConsulRelay extends ProtocolRelay {
     void serve(Exchange exchange) throws IOException, RelayError, InterruptedException {
         relay.forward(exchange, credentials(exchange), (relayed, body) -> {
             noteCaller(relayed.authorization());
-            UpstreamRequest request = relayed.withHeader(AgentChecks.HOST_HEADER, host);
+            recovery.noteCaller(relayed.authorization(), exchange.path().startsWith("/v1/agent/"));
+            UpstreamRequest request = relayed.withHeader(AgentChecks.HOST_HEADER, host)
+                    .withHeader(AgentChecks.LOOPBACK_HEADER, Boolean.toString(exchange.isFromThisHost()));
             if (ConsulLookups.isOne(exchange) && Callers.holderOf(request).isPresent()) {
                 return lookups.serve(exchange, request, () -> writes.localState(request.authorization()));
             }

@@ -14,7 +14,8 @@ import tools.jackson.core.JacksonException;
 /** Sends the agent's reports to the servers' Consul ports. Thread-safe. */
 public final class ConsulReports implements ConsulServices.Sender {
 
-    private static final int MAX_RESPONSE_BYTES = 4096;
+    /** For a recovery of all services. */
+    private static final int MAX_RESPONSE_BYTES = 8 << 20;
 
     private final Servers servers;
     private final String host;
@@ -33,6 +34,13 @@ public final class ConsulReports implements ConsulServices.Sender {
     /** Returns the number of sessions that the report has kept alive, empty if the credentials are denied. */
     Optional<Integer> sendForSessions(String authorization) throws IOException {
         return put(AgentChecks.SESSIONS_PATH, new byte[0], authorization, Integer.class);
+    }
+
+    /** Returns the host's instances that the agent does not know, empty if the credentials are denied. */
+    Optional<AgentChecks.Recovery> recover(AgentChecks.RecoveryRequest request, String authorization)
+            throws IOException {
+        return put(AgentChecks.RECOVERY_PATH, Wire.JSON.writeValueAsBytes(request), authorization,
+                AgentChecks.Recovery.class);
     }
 
     private <T> Optional<T> put(String path, byte[] report, String authorization, Class<T> type) throws IOException {

@@ -220,6 +220,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
         ConsulWrite write = entry.write();
         UpstreamRequest request = new UpstreamRequest("PUT", write.target(),
                 List.of(Map.entry(AgentChecks.HOST_HEADER, host),
+                        Map.entry(AgentChecks.LOOPBACK_HEADER, Boolean.toString(entry.saved().fromLoopback())),
                         Map.entry(AgentChecks.DELAY_HEADER, Long.toString(queue.age(entry).toMillis()))),
                 entry.authorization(), BodyPublishers.ofString(write.body()), true, null);
         try (UpstreamResponse reply = servers.send(request)) {

@@ -2,6 +2,7 @@ package dev.roster.server.agent.services;
 
 import dev.roster.server.agent.cache.TokenIdentity;
 import dev.roster.server.registry.check.Result;
+import dev.roster.server.registry.instance.AgentChecks.LocalDefinition;
 import dev.roster.server.registry.instance.AgentChecks;
 import dev.roster.server.registry.instance.CheckStatus;
 import dev.roster.server.registry.name.CheckId;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +44,7 @@ final class ConsulService {
     private final Semaphore news = new Semaphore(0);
     private final Thread thread;
     private volatile @Nullable String trouble;
+    private volatile boolean agentStops;
 
     // Confined to the thread.
     private boolean prefersOwnToken;
@@ -59,16 +62,18 @@ final class ConsulService {
     private long criticalReports;
     private boolean isDueForRemoval;
 
-    /** What all services share. */
+    /**
+     * What all services share.
+     *
+     * @param serving opens once the agent serves its clients
+     */
     record Context(ConsulServices.Sender sender, Supplier<String> own, Function<LocalDefinition, Result> probe,
-            ThreadFactory threads, Receipts receipts) {}
+            ThreadFactory threads, Receipts receipts, CountDownLatch serving) {}
 
     /** Takes a receipt, and calls {@link #apply}. */
     interface Receipts {
         void accept(ConsulService service, long version, AgentChecks.Receipt receipt);
     }
-
-    record LocalDefinition(AgentChecks.Definition check, boolean mayCallLoopback) {}
 
     /**
      * What outlasts a restart.
@@ -96,6 +101,7 @@ final class ConsulService {
             CheckId id = new CheckId(definition.check().id());
             boolean startsHealthy = definition.check().startsHealthy() && !restored;
             this.check = new RunningCheck(id, definition.check().schedule(), startsHealthy, () -> {
+                context.serving().await();
                 Result result = context.probe().apply(definition);
                 isUnconfirmed = isUnconfirmed && result.status() == CheckStatus.CRITICAL;
                 return result;
@@ -148,6 +154,10 @@ final class ConsulService {
         news.release();
     }
 
+    synchronized void reportWith(String credentials) {
+        authorization = credentials;
+    }
+
     /** Takes credentials if they are the registrant's. Returns false while it still waits for those. */
     synchronized boolean offer(String id, String credentials) {
         if (authorization == null && !id.isEmpty() && id.equals(registrant)) {
@@ -184,6 +194,13 @@ final class ConsulService {
         return last.outdated() || (last.gone() && !isDueForRemoval);
     }
 
+    /** Sends a last report, which asks for time to restart. Returns the thread to join. */
+    Thread reportLast() {
+        agentStops = true;
+        news.release();
+        return thread;
+    }
+
     synchronized void stop() {
         stopped = true;
         checks.values().forEach(running -> running.check.stop());
@@ -210,9 +227,14 @@ final class ConsulService {
 
     private void run() {
         try {
+            context.serving().await();
             while (!isStopped()) {
                 news.drainPermits();
-                var _ = news.tryAcquire(report().toNanos(), TimeUnit.NANOSECONDS);
+                if (agentStops) {
+                    var _ = report(true);
+                    return;
+                }
+                var _ = news.tryAcquire(report(false).toNanos(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             log.debug("{} is no longer reported", this);
@@ -220,7 +242,7 @@ final class ConsulService {
     }
 
     /** Returns the delay until the next report. */
-    private Duration report() {
+    private Duration report(boolean isLast) {
         long reported;
         String callers;
         AgentChecks.Report report;
@@ -230,7 +252,7 @@ final class ConsulService {
             }
             reported = version;
             callers = authorization;
-            report = new AgentChecks.Report(service, instance, results(), stamp);
+            report = new AgentChecks.Report(service, instance, results(), stamp, isLast);
         }
         try {
             Optional<AgentChecks.Receipt> receipt = send(report, callers);

@@ -4,16 +4,17 @@ import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.cache.AnswerCache;
 import dev.roster.server.agent.cache.SavedList;
 import dev.roster.server.agent.cache.TokenIdentity;
-import dev.roster.server.agent.services.ConsulService.LocalDefinition;
 import dev.roster.server.agent.services.ConsulService.Saved;
 import dev.roster.server.registry.check.AddressPolicy;
 import dev.roster.server.registry.check.CallPolicy;
 import dev.roster.server.registry.check.Probe;
 import dev.roster.server.registry.check.Result;
+import dev.roster.server.registry.instance.AgentChecks.LocalDefinition;
 import dev.roster.server.registry.instance.AgentChecks;
 import dev.roster.server.registry.instance.CheckMethod;
 import dev.roster.server.registry.instance.Endpoint;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -29,8 +31,8 @@ import java.util.stream.Stream;
 
 /**
  * The services that Consul's clients have registered through this agent. It runs only checks that a server has
- * {@linkplain AgentChecks.Assignment assigned} in response to such a registration, so no remote caller can make it probe.
- * They are kept across restarts, without any credentials. Closing it deregisters nothing. Thread-safe.
+ * {@linkplain AgentChecks.Assignment assigned} in response to such a registration, or has kept for an agent that lost its
+ * folder. They are kept across restarts, without any credentials. Closing it deregisters nothing. Thread-safe.
  */
 public final class ConsulServices implements FailureSource, AutoCloseable {
 
@@ -39,6 +41,8 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
 
     /** For callers that are not on loopback, such as containers, which must not reach what listens only there. */
     private static final CallPolicy WITHOUT_LOOPBACK = new CallPolicy(new AddressPolicy(List.of(), List.of()), true);
+
+    private static final Duration LAST_REPORTS_TIMEOUT = Duration.ofSeconds(3);
 
     private final SavedList<Saved> store;
     private final Probe withLoopback;
@@ -63,7 +67,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     }
 
     /**
-     * Resumes the checks of an earlier run.
+     * Loads the checks of an earlier run. None runs before {@link #start}.
      *
      * @param store keeps the definitions, and no responses that could evict them
      * @param own gives the agent's own Authorization header, or ""
@@ -83,7 +87,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
                 restoredAtMillis.accumulateAndGet(given.restoredAtMillis(), Math::max);
             });
             return receipt;
-        }, own, this::probe, threads, this::onReceipt);
+        }, own, this::probe, threads, this::onReceipt, new CountDownLatch(1));
         restore();
     }
 
@@ -91,6 +95,37 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
         store.read().forEach(saved -> services.put(saved.key(), new ConsulService(saved, context)));
         awaitsCallers = !services.isEmpty();
         services.values().forEach(ConsulService::start);
+    }
+
+    /** Starts checks and reports. Call it once the ports are open: an application's health may depend on them. */
+    public void start() {
+        context.serving().countDown();
+    }
+
+    /** Ends the reports, and asks the servers for time to restart. Call it before the ports close. */
+    public void beforeStop() throws InterruptedException {
+        long deadline = System.nanoTime() + LAST_REPORTS_TIMEOUT.toNanos();
+        for (Thread reporter : all().stream().map(ConsulService::reportLast).toList()) {
+            var _ = reporter.join(Duration.ofNanos(deadline - System.nanoTime()));
+        }
+    }
+
+    /** Resumes an instance that the servers have kept, unless it was registered again meanwhile. */
+    public synchronized void resume(AgentChecks.Recovered instance, String authorization) {
+        Saved saved = new Saved(instance.service(), instance.instance(), TokenIdentity.idOf(authorization),
+                instance.checks(), instance.stamp());
+        if (!closed && !services.containsKey(saved.key()) && services.size() < MAX_SERVICES) {
+            ConsulService service = new ConsulService(saved, context);
+            service.reportWith(authorization);
+            services.put(saved.key(), service);
+            service.start();
+            save();
+        }
+    }
+
+    /** Returns the service and id in Roster of each instance that it reports on. */
+    public synchronized Set<List<String>> keys() {
+        return Set.copyOf(services.keySet());
     }
 
     /**
@@ -136,7 +171,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     public record Instances(Set<List<String>> reported, Set<List<String>> ended) {}
 
     public synchronized Instances takeInstances() {
-        Instances instances = new Instances(Set.copyOf(services.keySet()), Set.copyOf(ended));
+        Instances instances = new Instances(keys(), Set.copyOf(ended));
         ended.clear();
         return instances;
     }
@@ -155,7 +190,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     public Optional<Boolean> isRegistered(List<String> key, String authorization) throws IOException {
         // No definition has this stamp, so the report changes nothing.
         return context.sender()
-                .send(new AgentChecks.Report(key.getFirst(), key.getLast(), List.of(), "none"), authorization)
+                .send(new AgentChecks.Report(key.getFirst(), key.getLast(), List.of(), "none", false), authorization)
                 .map(AgentChecks.Receipt::registered);
     }
 

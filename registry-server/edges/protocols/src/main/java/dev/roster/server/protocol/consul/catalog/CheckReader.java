@@ -29,14 +29,19 @@ import org.jspecify.annotations.Nullable;
  * Reads check definitions. Spring's client ignores a rejected registration, so only what Consul rejects is rejected.
  * Times are clamped to Roster's ranges, and a check that members cannot run is critical, with the reason as output.
  *
- * @param deregisterAfter the default for checks that set none; zero for never
+ * @param deregisterAfter the operator's time for all checks that set none, zero for never; null if there is none
  * @param agent takes the active checks, which may then call any host; null if the members run them
  * @param delay for which the agent has queued the definitions
  */
-record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Consumer<AgentChecks.Definition> agent,
+record CheckReader(@Nullable Duration deregisterAfter, boolean unverifiedTls,
+        @Nullable Consumer<AgentChecks.Definition> agent,
         Duration delay) {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration LONGEST_TTL = Duration.ofDays(1);
+
+    /** A client that has sent no heartbeat for so long is gone. A service whose probe fails may recover at any time. */
+    private static final Duration TTL_REMOVAL = Duration.ofDays(1);
+
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final List<String> CALLS = List.of("HTTP", "TCP", "GRPC", "UDP", "H2PING", "OSService");
 
@@ -47,7 +52,7 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Co
     private static final Pattern TARGET = Pattern.compile("(?:(?<scheme>(?i:https?))://)?(?:(?<user>[^/?@]*)@)?"
             + "(?<host>\\[[^\\]]*]|[^:/?#]*)(?::(?<port>\\d{1,5}))?(?<path>[/?][^#]*)?(?:#.*)?");
 
-    CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
+    CheckReader(@Nullable Duration deregisterAfter, boolean unverifiedTls) {
         this(deregisterAfter, unverifiedTls, null, Duration.ZERO);
     }
 
@@ -56,7 +61,14 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Co
         return method instanceof CheckMethod.Report(Duration ttl) ? delay.compareTo(ttl) >= 0 : delay.isPositive();
     }
 
-    static Duration removalTime(Duration after) {
+    /** Returns after what time a critical check that sets none removes its service; null for never. */
+    @Nullable
+    Duration removalTime(Duration unlessConfigured) {
+        Duration after = Objects.requireNonNullElse(deregisterAfter, unlessConfigured);
+        return after.isZero() ? null : clampRemoval(after);
+    }
+
+    private static Duration clampRemoval(Duration after) {
         return clamp(after, Check.MIN_DEREGISTER_AFTER, Check.MAX_DEREGISTER_AFTER);
     }
 
@@ -128,7 +140,8 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Co
 
     private DeclaredCheck.Result result(Fields fields, String kind, String id, String host) {
         CheckStatus claimed = status(fields);
-        Duration after = time(fields, "DeregisterCriticalServiceAfter").orElse(deregisterAfter);
+        Duration after = time(fields, "DeregisterCriticalServiceAfter").map(CheckReader::clampRemoval)
+                .orElse(removalTime(kind.equals("TTL") ? TTL_REMOVAL : Duration.ZERO));
         try {
             CheckMethod method = method(fields, kind, host);
             CheckStatus initial = isOutdated(method, delay) ? CheckStatus.CRITICAL : claimed;
@@ -141,7 +154,7 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Co
                 method = new CheckMethod.Report(LONGEST_TTL);
             }
             return new DeclaredCheck.Judged(
-                    new Check(ForeignNames.check(id), method, initial, after.isZero() ? null : removalTime(after)));
+                    new Check(ForeignNames.check(id), method, initial, after));
         } catch (InvalidArgumentException e) {
             // Omit the value: it may be a secret, and every reader sees the output.
             return new DeclaredCheck.Fixed(CheckStatus.CRITICAL,

@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Assembles the endpoints for Consul's services. */
 public final class ConsulCatalog {
@@ -33,11 +34,11 @@ public final class ConsulCatalog {
      * The operator's settings.
      *
      * @param sharedAgent whether clients also reach the services that were registered from other addresses
-     * @param deregisterAfter how long a check may by default be critical before its service is removed; zero for no
-     *     limit
+     * @param deregisterAfter as in {@link CheckReader}
      * @param unverifiedTls whether checks may skip the verification of certificates
      */
-    public record Settings(NamespaceName namespace, String datacenter, boolean sharedAgent, Duration deregisterAfter,
+    public record Settings(NamespaceName namespace, String datacenter, boolean sharedAgent,
+            @Nullable Duration deregisterAfter,
             boolean unverifiedTls) {}
 
     public ConsulCatalog(Settings settings, RegistryIndex index, ServiceCatalog catalog, MeterRegistry meters) {

@@ -175,14 +175,24 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
         boolean hasLeftAgent = !Objects.equals(details.get(AGENT_HOST), before.details.get(AGENT_HOST));
         List<DeclaredCheck> kept = before.checks.stream()
                 .filter(check -> !replaceChecks && !(hasLeftAgent && check.isRunByAgent())).toList();
-        return new DeclaredService(declared, weight, details, kept)
+        Map<String, String> all = new HashMap<>(details);
+        kept.stream().filter(check -> checks.stream().noneMatch(redefined -> redefined.id().equals(check.id())))
+                .map(DeclaredService::resumable).forEach(name -> all.computeIfAbsent(name, before.details::get));
+        return new DeclaredService(declared, weight, all, kept)
                 .withChecks(checks).with(MAINTENANCE, before.details.get(MAINTENANCE))
                 .with(NODE_MAINTENANCE, before.details.get(NODE_MAINTENANCE));
+    }
+
+    private static String resumable(DeclaredCheck check) {
+        return ResumableCheck.DETAIL + ForeignNames.check(check.id()).value();
     }
 
     /** The names in the metadata are those that Spring Cloud gives them. */
     Registration registration() {
         Map<String, String> all = new HashMap<>(details);
+        List<String> inUse = checks.stream().filter(DeclaredCheck::isRunByAgent).map(DeclaredService::resumable)
+                .toList();
+        all.keySet().removeIf(name -> name.startsWith(ResumableCheck.DETAIL) && !inUse.contains(name));
         List<Check> judged = new ArrayList<>();
         DeclaredCheck.write(DeclaredCheck.OWN, checks, all);
         for (DeclaredCheck one : checks) {

@@ -23,9 +23,12 @@ import tools.jackson.databind.json.JsonMapper;
  * checks. See {@link AgentChecks}. One instance serves one request.
  */
 final class HostAgent {
+    /** Consul's {@code reconnect_timeout}, after which it removes a failed node. */
+    private static final Duration DEAD_HOST_REMOVAL = Duration.ofDays(3);
 
     private final @Nullable String host;
     private final String connection;
+    private final boolean isFromLoopback;
     private final CheckReader checks;
     private final List<AgentChecks.Definition> assigned = new ArrayList<>();
     private @Nullable String stamp;
@@ -33,6 +36,7 @@ final class HostAgent {
     HostAgent(Request request, CheckReader ofMembers) {
         this.host = request.agentHost();
         this.connection = request.address();
+        this.isFromLoopback = "true".equals(request.header(AgentChecks.LOOPBACK_HEADER));
         // The agent's own definition files may skip certificate verification too.
         this.checks = host == null
                 ? ofMembers
@@ -69,11 +73,14 @@ final class HostAgent {
         stamp = stampOf(service);
         DeclaredService watched = service.with(DeclaredService.AGENT_HOST, host).with(DeclaredService.AGENT_STAMP,
                 stamp);
+        for (AgentChecks.Definition check : assigned) {
+            watched = watched.with(ResumableCheck.DETAIL + check.id(),
+                    new ResumableCheck(connection, new AgentChecks.LocalDefinition(check, isFromLoopback)).toDetail());
+        }
         // A node check is never removed for failing, since that could bring the host's services back.
-        Duration after = service.isNodeCheck() ? Duration.ZERO : checks.deregisterAfter();
         Check alive = new Check(ForeignNames.check(ShownInstance.NODE_ALIVE),
                 new CheckMethod.Report(AgentChecks.ALIVE_FOR), CheckStatus.PASSING,
-                after.isZero() ? null : CheckReader.removalTime(after));
+                service.isNodeCheck() ? null : checks.removalTime(DEAD_HOST_REMOVAL));
         return watched.withChecks(List.of(new DeclaredCheck(ShownInstance.NODE_ALIVE, ShownInstance.NODE_ALIVE_NAME,
                 "", "", new DeclaredCheck.Judged(alive))));
     }

@@ -22,14 +22,16 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Records the {@linkplain AgentChecks.Report reports} of Roster's agents. */
+/** Records the {@linkplain AgentChecks.Report reports} of Roster's agents, and returns what one has lost. */
 final class HostAgentReports {
 
     private final Registrar registrar;
@@ -43,15 +45,58 @@ final class HostAgentReports {
     }
 
     List<Endpoint> endpoints() {
-        return List.of(Endpoint.of("PUT", AgentChecks.REPORT_PATH, Operation.unaudited("agent.report"), this::report));
+        return List.of(Endpoint.of("PUT", AgentChecks.REPORT_PATH, Operation.unaudited("agent.report"), this::report),
+                Endpoint.of("PUT", AgentChecks.RECOVERY_PATH, Operation.unaudited("agent.recover"), this::recover));
     }
 
-    private Response report(Caller caller, Request request) {
-        Fields report = request.json();
+    private static String host(Request request) {
         String host = request.agentHost();
         if (host == null) {
             throw new ConsulError(400, "Missing " + AgentChecks.HOST_HEADER + ": only Roster's agent reports here");
         }
+        return host;
+    }
+
+    /** Removes what the agent cannot resume, as Consul's does. Its client then gets 404, and can register again. */
+    private Response recover(Caller caller, Request request) {
+        String host = host(request);
+        List<String> known = request.json().texts("known");
+        // Brings this member up to date. That snapshot has only what the caller may read.
+        var _ = registrar.forChange(caller);
+        List<RegisteredInstance> lost = registrar.current(NodeCheckInstances.MEMBER)
+                .withAlias(ConsulTraits.PROTOCOL, DeclaredService.agentAlias(host)).stream()
+                .filter(instance -> isOf(instance, host) && !known.contains(nameOf(instance.key()))).toList();
+        List<AgentChecks.Recovered> recovered = new ArrayList<>();
+        List<String> removed = new ArrayList<>();
+        for (RegisteredInstance instance : lost) {
+            InstanceKey key = instance.key();
+            if (!caller.may(Role.APPLICATION, key.service().place())) {
+                continue;
+            }
+            Map<String, String> details = ConsulTraits.details(instance);
+            List<Optional<AgentChecks.LocalDefinition>> checks = checksOf(instance).stream()
+                    .filter(id -> !id.equals(ShownInstance.NODE_ALIVE_ID.value()))
+                    .map(id -> ResumableCheck.resume(details.get(ResumableCheck.DETAIL + id), caller.address()))
+                    .toList();
+            if (checks.stream().allMatch(Optional::isPresent)) {
+                recovered.add(new AgentChecks.Recovered(key.service().name().value(), key.id().value(),
+                        checks.stream().map(Optional::orElseThrow).toList(), details.get(DeclaredService.AGENT_STAMP)));
+            } else {
+                registrar.deregister(caller, key);
+                removed.add(nameOf(key));
+            }
+        }
+        return HostAgent
+                .json(new AgentChecks.Recovery(recovered, removed, recovered.size() + removed.size() == lost.size()));
+    }
+
+    private static String nameOf(InstanceKey key) {
+        return key.service().name().value() + "/" + key.id().value();
+    }
+
+    private Response report(Caller caller, Request request) {
+        Fields report = request.json();
+        String host = host(request);
         InstanceKey key = new InstanceKey(
                 new ServiceKey(registrar.namespace(), new ServiceName(report.text("service"))),
                 new InstanceId(report.text("instance")));
@@ -81,6 +126,7 @@ final class HostAgentReports {
         if (checks.contains(ShownInstance.NODE_ALIVE_ID.value())) {
             health.report(caller, key, ShownInstance.NODE_ALIVE_ID, CheckStatus.PASSING, "");
         }
+        health.extendReports(caller, instance, report.flag("stopping") ? AgentChecks.RESTART_GRACE : Duration.ZERO);
         return HostAgent.json(new AgentChecks.Receipt(true, checks, false, false, removedAfter(instance), restored));
     }
 

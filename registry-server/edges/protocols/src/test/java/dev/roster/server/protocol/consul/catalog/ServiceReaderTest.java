@@ -32,7 +32,7 @@ class ServiceReaderTest {
 
     private static DeclaredService read(String json) {
         return ServiceReader.read(Fields.parse(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8)), "web_1",
-                new CheckReader(Duration.ofDays(1), false));
+                new CheckReader(null, false));
     }
 
     private static DeclaredService withCheck(String fields) {
@@ -59,6 +59,7 @@ class ServiceReaderTest {
                 new CheckId("service:web"), new CheckMethod.Report(Duration.ofSeconds(1)), CheckStatus.CRITICAL,
                 Duration.ofMinutes(1)));
         assertThat(check("'TTL':'1s'").deregisterAfter()).isEqualTo(Duration.ofDays(1));
+        assertThat(check("'TCP':'web_1:80','Interval':'1s'").deregisterAfter()).isNull();
     }
 
     @ParameterizedTest
