@@ -209,6 +209,11 @@ public final class AtomixReplicator implements Replicator {
         return engine.expiry.release();
     }
 
+    /** Returns the leases that self-preservation keeps, and continues the hold of marked ones. For the leader. */
+    public Set<LeaseId> heldLeases(Set<LeaseId> marked, Duration heldFor) {
+        return engine.warden.held(marked, heldFor);
+    }
+
     /** Records that clients can reach this member (the initial assumption). Leases get a full TTL from now. */
     public void serve() {
         engine.silence.serve();

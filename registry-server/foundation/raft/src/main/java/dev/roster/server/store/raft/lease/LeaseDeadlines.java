@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The lease deadlines of one term, kept only in the leader's memory. A keep-alive moves a deadline without a log entry;
  * only an expiry becomes a command. Every lease starts the term with a full TTL.
  *
- * <p>No method visits all leases. Those of the replica are adopted in steps, or when a client renews them. An extension
+ * <p>No method visits all leases, unless all are overdue. Those of the replica are adopted in steps, or when a client renews them. An extension
  * of all deadlines is only recorded, and applied to a lease when it comes due. Overdue leases wait in lists with
  * counters. A lease weighs as much as it has {@linkplain Lease#INSTANCE_PREFIX instances}, and at least 1.
  *
@@ -123,8 +123,35 @@ final class LeaseDeadlines {
         deadline.leave();
         deadline.reset(now());
         deadline.applied = latest;
+        deadline.heard = true;
         wheel.schedule(deadline, deadline.nanos);
         return true;
+    }
+
+    /** Returns whether a lease has not been renewed in this term, or not since it was overdue. */
+    synchronized boolean isUnheard(LeaseId id) {
+        Deadline deadline = find(id);
+        return deadline == null || !deadline.heard;
+    }
+
+    /** Returns whether a lease has time left that no keep-alive gave it. */
+    synchronized boolean isExtended(LeaseId id) {
+        Deadline deadline = find(id);
+        return deadline != null && !deadline.heard && !isEnding(deadline) && deadline.current() > now();
+    }
+
+    /** Takes back the time of a lease that is {@linkplain #isExtended extended}. */
+    synchronized void makeOverdue(LeaseId id) {
+        Deadline deadline = find(id);
+        if (deadline != null && isExtended(id)) {
+            deadline.nanos = now();
+            place(deadline);
+        }
+    }
+
+    /** Returns the leases that the last census found overdue, except the punctual ones. */
+    synchronized List<LeaseId> overdueLeases() {
+        return overdue.members().map(node -> ((Deadline) node).id).toList();
     }
 
     /** Returns how long a lease has to live, 0 or more; empty if it is not known. */
@@ -232,6 +259,7 @@ final class LeaseDeadlines {
             deadline.leave();
             wheel.schedule(deadline, deadline.nanos);
         } else {
+            deadline.heard = false;
             deadline.enter(replica.isPunctual(deadline.id) ? punctualOverdue : overdue,
                     Math.max(1, replica.instanceCount(deadline.id)));
         }
@@ -268,6 +296,8 @@ final class LeaseDeadlines {
 
         /** Whether a stall has extended it to half its TTL since its last full TTL. */
         boolean extended;
+        /** Whether it was granted or renewed in this term, and has not been overdue since. */
+        boolean heard;
         Extension applied;
         @Nullable
         Tally tally;

@@ -24,12 +24,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +76,12 @@ public final class LeaseExpirer {
     private volatile @Nullable LeaseDeadlines current;
 
     private volatile CompletableFuture<Boolean> round = CompletableFuture.completedFuture(true);
+
+    /** Left for the next tick, so that no lease becomes overdue between a census and its consequences. */
+    private final AtomicReference<@Nullable Hold> interrupted = new AtomicReference<>();
+
+    /** Leases that were held before they got more time, as from an election. */
+    private record Hold(Set<LeaseId> leases, Duration heldFor) {}
 
     /** The leases of one command, with their weights. */
     private record Expiry(long term, LeaseDeadlines deadlines, Map<LeaseId, Integer> leases, boolean punctual) {
@@ -119,6 +128,7 @@ public final class LeaseExpirer {
     private void stop() {
         current = null;
         unresolved.clear();
+        interrupted.set(null);
         silence.forgetQuestion();
         holdBack.begin();
         round = CompletableFuture.completedFuture(true);
@@ -165,6 +175,39 @@ public final class LeaseExpirer {
     }
 
     /**
+     * Returns the leases that self-preservation keeps, and those of the marked ones that have not been renewed since.
+     * An election, an outage or a member's start gives every lease more time, which would start the hold anew each time:
+     * so the marked ones are overdue again from the next tick on.
+     *
+     * @param marked leases that an earlier call has returned, possibly on another member
+     * @param heldFor since when
+     */
+    public Set<LeaseId> held(Set<LeaseId> marked, Duration heldFor) {
+        LeaseDeadlines deadlines = current;
+        if (deadlines == null) {
+            return marked;
+        }
+        Set<LeaseId> silent = marked.stream().filter(deadlines::isUnheard).collect(Collectors.toSet());
+        interrupted.set(new Hold(Set.copyOf(silent), heldFor));
+        if (holdBack.state().heldBack()) {
+            silent.addAll(deadlines.overdueLeases());
+        }
+        return silent;
+    }
+
+    private void resumeHold(LeaseDeadlines deadlines) {
+        Hold hold = interrupted.getAndSet(null);
+        if (hold == null) {
+            return;
+        }
+        List<LeaseId> extended = hold.leases.stream().filter(deadlines::isExtended).toList();
+        int weight = extended.stream().mapToInt(id -> Math.max(1, replica.instanceCount(id))).sum();
+        if (weight > 0 && holdBack.resume(weight, replica.leaseWeight(), hold.heldFor)) {
+            extended.forEach(deadlines::makeOverdue);
+        }
+    }
+
+    /**
      * Proposes the expiry of overdue leases, unless self-preservation is active or keep-alives could not be received.
      * Call a few times a second.
      */
@@ -185,6 +228,7 @@ public final class LeaseExpirer {
         if (wasSilent && !endSilence(deadlines)) {
             return;
         }
+        resumeHold(deadlines);
         LeaseDeadlines.Census census = deadlines.census();
         // A partial count could hide a mass failure.
         boolean mayEnd = census.complete() && holdBack.mayEnd(census.live(), census.overdue()) && census.overdue() > 0;

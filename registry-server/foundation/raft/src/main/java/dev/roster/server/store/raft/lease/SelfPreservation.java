@@ -4,6 +4,7 @@ import dev.roster.server.store.raft.ExpiryState;
 import dev.roster.server.store.raft.HoldBackRules;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,11 +27,15 @@ final class SelfPreservation {
     /** Leases expired by one check; checks run ten times a second, which bounds the number of records. */
     private record Ended(long nanos, int count) {}
 
+    /** A release also applies to a hold that is resumed so much later, as when it came just after an election. */
+    private static final Duration RELEASE_LASTS = Duration.ofMinutes(1);
+
     private final HoldBackRules rules;
     private final LongSupplier nanoTime;
     private final ArrayDeque<Ended> recent = new ArrayDeque<>();
     private Phase phase = Phase.WATCHING;
     private long holdingSince;
+    private OptionalLong releasedAt = OptionalLong.empty();
     private int recentlyEnded;
     private int leases;
     private int overdue;
@@ -97,9 +102,33 @@ final class SelfPreservation {
 
     /** Releases self-preservation, if active: overdue leases expire from the next check on, as do later ones. */
     synchronized void release() {
+        releasedAt = OptionalLong.of(nanoTime.getAsLong());
         if (phase == Phase.HOLDING) {
             letGo(Phase.LET_GO, "an operator released it");
         }
+    }
+
+    /**
+     * Continues an interrupted hold.
+     *
+     * @param silent the leases that were held, and have not been renewed since
+     * @return whether they count as overdue at once. Too few for a hold keep their time, since they would expire
+     */
+    synchronized boolean resume(int silent, int allLeases, Duration heldFor) {
+        long now = nanoTime.getAsLong();
+        if (releasedAt.isPresent() && now - releasedAt.getAsLong() < RELEASE_LASTS.toNanos()) {
+            phase = Phase.LET_GO;
+            return true;
+        }
+        if (!rules.areUnusual(silent, allLeases)) {
+            return false;
+        }
+        if (phase != Phase.LET_GO) {
+            phase = Phase.HOLDING;
+            holdingSince = now - Math.max(0, heldFor.toNanos());
+            LOG.info("Self-preservation continues for {} leases, after {}", silent, heldFor);
+        }
+        return true;
     }
 
     /** Returns the result of the last check. */
@@ -112,6 +141,7 @@ final class SelfPreservation {
     private void hold(long now) {
         phase = Phase.HOLDING;
         holdingSince = now;
+        releasedAt = OptionalLong.empty();
         LOG.warn(
                 "Self-preservation suspends expiry: {} of {} leases have not been kept alive within {}, more than the {} % that may expire"
                         + " at once. They stay until most are kept alive again, an operator releases them"

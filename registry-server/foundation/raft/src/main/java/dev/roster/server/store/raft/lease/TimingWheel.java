@@ -45,6 +45,11 @@ final class TimingWheel {
             return next;
         }
 
+        /** Returns the elements of this list, which must not change meanwhile. */
+        final Stream<Node> members() {
+            return Stream.iterate(next, node -> !node.equals(this), node -> node.next);
+        }
+
         /** Moves an element to the end of this list. */
         final void add(Node element) {
             element.unlink();

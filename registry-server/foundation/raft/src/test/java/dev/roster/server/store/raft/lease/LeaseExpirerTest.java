@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The leader's judgement of leases, above all when many lapse at once. Time is moved by hand, a tenth of a second a look. */
@@ -192,6 +193,57 @@ class LeaseExpirerTest extends LeaseWardenFixture {
         pass(Duration.ofSeconds(2));
 
         assertThat(alive()).isEqualTo(180);
+    }
+
+    /** Holds 100 of 200 leases, and returns those after an election. */
+    private Set<LeaseId> holdHalfAndElect() {
+        grant(200);
+        pass(Duration.ofSeconds(20));
+        warden.renew(ids(101, 200));
+        pass(Duration.ofSeconds(11));
+        Set<LeaseId> held = warden.held(Set.of(), Duration.ZERO);
+        assertThat(held).containsExactlyInAnyOrderElementsOf(ids(1, 100));
+        warden.follow();
+        warden = warden(RULES);
+        warden.lead(2);
+        return held;
+    }
+
+    @Test
+    void aNewLeaderContinuesTheHoldAndEndsItOnTime() {
+        Set<LeaseId> marked = holdHalfAndElect();
+        warden.renew(ids(1, 10));
+
+        assertThat(warden.held(marked, RULES.maxHold().minusSeconds(5)))
+                .containsExactlyInAnyOrderElementsOf(ids(11, 100));
+        pass(Duration.ofSeconds(4));
+        assertThat(warden.state().heldBack()).isTrue();
+        assertThat(warden.state().overdue()).isEqualTo(90);
+        pass(Duration.ofSeconds(2));
+
+        assertThat(alive()).isEqualTo(110);
+    }
+
+    @Test
+    void aReleaseJustAfterAnElectionEndsTheLeasesThatWereHeld() {
+        Set<LeaseId> marked = holdHalfAndElect();
+
+        warden.release();
+        pass(LOOK);
+        warden.held(marked, Duration.ofSeconds(1));
+        pass(LOOK);
+
+        assertThat(alive()).isEqualTo(100);
+    }
+
+    @Test
+    void marksThatAreTooFewForAHoldKeepTheFullPeriodOfAnElection() {
+        holdHalfAndElect();
+
+        assertThat(warden.held(Set.copyOf(ids(1, 5)), Duration.ofSeconds(1))).hasSize(5);
+        pass(TTL.minusSeconds(1));
+
+        assertThat(alive()).isEqualTo(200);
     }
 
     @Test
