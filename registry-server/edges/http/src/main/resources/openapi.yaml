@@ -780,7 +780,7 @@ paths:
       operationId: overrideInstance
       tags: [registry]
       summary: Set an operator override on an instance
-      description: Overrides what the instance and its checks report, and replaces an earlier override, until it is removed or the instance is gone. Role editor.
+      description: Overrides what the instance and its checks report, and replaces an earlier override. A drain or weight also applies when the instance registers again, for up to a day after it has gone; the rest ends with the instance. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
@@ -812,8 +812,9 @@ paths:
       operationId: releaseInstance
       tags: [registry]
       summary: Remove the override of an instance
-      description: Does nothing if there is no override. Role editor.
+      description: Does nothing if there is no override. Also lifts what is remembered for an instance that has gone. Role editor.
       parameters:
+        - {name: only, in: query, description: 'Removes only this part, and keeps the rest', schema: {type: string, enum: [status, weight]}}
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
         - $ref: '#/components/parameters/id'
@@ -1141,10 +1142,11 @@ paths:
       tags: [registry]
       summary: Report an instance as unhealthy
       description: |
-        Replaces its registration by a record that operators see as `down`, and that no lookup, stream or protocol offers, not even
-        under a protection threshold. The record ends with its time to live, a registration or a deregistration. 409 while the
-        instance is registered as `up` or `warning`: drain it first. Role application.
+        Replaces its registration by a record that operators see as `down`. Lookups, streams and protocols offer it, as `warning`, only
+        while its service has no healthy instance. The record ends with its time to live, a registration or a deregistration. 409 while
+        the instance is registered as `up` or `warning`, unless `replaces` is its revision. Role application.
       parameters:
+        - {name: replaces, in: query, description: The revision of the healthy registration to replace, schema: {type: integer, format: int64, default: 0}}
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
         - $ref: '#/components/parameters/id'
@@ -1366,6 +1368,57 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/BodyTooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/overrides:
+    get:
+      operationId: listOverrides
+      tags: [registry]
+      summary: List the drains and weights of a service
+      description: Includes those of instances that have gone within the last day. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The overrides, ordered by id, on one page
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RememberedOverridePage'}
+              example: {revision: 42, items: [{id: orders-1, host: 10.0.0.7, hostName: vm-7, override: {status: draining, metadata: {}, reason: bad disk, by: ann, at: '2026-01-31T12:00:00Z'}}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/hosts/{host}/namespaces:
+    get:
+      operationId: listHostNamespaces
+      tags: [registry]
+      summary: List the namespaces that use a host
+      description: Those with instances on the host, or that have it in maintenance, as far as the caller may read them. Role reader in any namespace.
+      parameters:
+        - $ref: '#/components/parameters/host'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The namespaces, ordered, on one page
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HostNamespacePage'}
+              example: {revision: 42, items: [{namespace: production, instances: 3, inMaintenance: false}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -9843,7 +9896,7 @@ components:
 
     InstanceStatus: {type: string, enum: [up, warning, starting, draining, out_of_service, down]}
     StatusSource: {type: string, enum: [registered, checked, overridden, maintenance, flapping]}
-    BulkAction: {type: string, enum: [override, amend, release, remove]}
+    BulkAction: {type: string, enum: [override, amend, release, release_status, release_weight, remove]}
     CheckStatus: {type: string, enum: [passing, warning, critical]}
     InstanceRegistration:
       type: object
@@ -10002,7 +10055,9 @@ components:
         registeredAt: {type: string, format: date-time}
         revision: {type: integer, format: int64, description: Store revision of the last change of the instance}
         origin: {$ref: '#/components/schemas/InstanceOrigin', description: Absent if it was registered by this API}
-        failing: {type: array, items: {$ref: '#/components/schemas/FailingIndicator'}, description: 'Only of an unhealthy instance, which gets no traffic'}
+        failing: {type: array, items: {$ref: '#/components/schemas/FailingIndicator'}, description: 'Only of an unhealthy instance, and not in lookups'}
+        lastResort: {type: boolean, description: 'True if callers get it only because its service has no better instance: in spite of failing indicators, a remembered drain or missing heartbeats'}
+        silentSince: {type: string, format: date-time, description: Since when self-preservation keeps it without heartbeats}
     FailingIndicator:
       type: object
       required: [name]
@@ -10325,6 +10380,37 @@ components:
         reason: {type: string}
         by: {type: string}
         at: {type: string, format: date-time}
+    RememberedOverride:
+      type: object
+      required: [id, host, override]
+      properties:
+        id: {type: string}
+        host: {type: string}
+        hostName: {type: string, description: 'The metadata entry `hostname`, which a registration must have too; without it, the host must be the same'}
+        override: {$ref: '#/components/schemas/InstanceOverride'}
+        goneAt: {type: string, format: date-time, description: Absent while the instance is registered}
+        expiresAt: {type: string, format: date-time, description: Absent while the instance is registered}
+    RememberedOverridePage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/RememberedOverride'}}
+        nextCursor: {type: string}
+    HostNamespace:
+      type: object
+      required: [namespace, instances, inMaintenance]
+      properties:
+        namespace: {type: string}
+        instances: {type: integer, format: int32}
+        inMaintenance: {type: boolean}
+    HostNamespacePage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/HostNamespace'}}
+        nextCursor: {type: string}
     HostMaintenancePage:
       type: object
       required: [revision, items]

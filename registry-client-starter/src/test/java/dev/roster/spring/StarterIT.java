@@ -8,8 +8,11 @@ import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.PendingClient;
 import dev.roster.api.config.PublishRequest;
+import dev.roster.api.registry.FailingIndicator;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceStatus;
+import dev.roster.api.registry.OverrideRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.client.RosterClient;
 import dev.roster.test.RosterServerExtension;
 import java.nio.file.Path;
@@ -18,6 +21,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,14 +30,20 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** Applications with the starter and the real server: they find each other and follow their configuration. */
@@ -79,6 +90,71 @@ class StarterIT {
 
         await().atMost(SOON).until(() -> loadBalancer.choose("inventory") == null);
         assertThat(ROSTER.client().registry().find("inventory")).isEmpty();
+    }
+
+    @Test
+    void callersKeepAServiceWhoseBrokerIsDownUntilItRefusesTraffic() {
+        ConfigurableApplicationContext first = run("mailer", "--roster.discovery.health.interval=100ms");
+        ConfigurableApplicationContext second = run("mailer", "--roster.discovery.health.interval=100ms");
+        List<Integer> offered = new CopyOnWriteArrayList<>();
+        await().atMost(SOON).until(() -> ports(first, "mailer").size() == 2);
+        try (var watch = ROSTER.client().watch().service("mailer", state -> offered
+                .add((int) state.instances().stream().filter(one -> one.status().isHealthy()).count()))) {
+            watch.await(SOON);
+
+            first.getBean(Broker.class).down = true;
+            await().atMost(SOON).until(() -> ports(first, "mailer").equals(List.of(port(second))));
+            second.getBean(Broker.class).down = true;
+
+            await().atMost(SOON).untilAsserted(() -> assertThat(instance("mailer", second).failing())
+                    .extracting(FailingIndicator::name).containsExactly("broker"));
+            await().atMost(SOON).untilAsserted(() -> assertThat(ports(first, "mailer")).hasSize(2));
+            assertThat(instance("mailer", second).status()).isEqualTo(InstanceStatus.DOWN);
+            assertThat(offered).doesNotContain(0);
+        }
+
+        AvailabilityChangeEvent.publish(first, ReadinessState.REFUSING_TRAFFIC);
+        await().atMost(SOON).until(() -> ports(first, "mailer").equals(List.of(port(second))));
+        first.getBean(Broker.class).down = false;
+        AvailabilityChangeEvent.publish(first, ReadinessState.ACCEPTING_TRAFFIC);
+        await().atMost(SOON).until(() -> ports(first, "mailer").equals(List.of(port(first))));
+    }
+
+    @Test
+    void aDrainOutlastsARestartButSparesANewPodAndTheLastInstance() {
+        ConfigurableApplicationContext other = run("disk");
+        String id = "--roster.discovery.instance-id=same";
+        ConfigurableApplicationContext drained = run("disk", id);
+        await().atMost(SOON).until(() -> ports(other, "disk").size() == 2);
+        ROSTER.client().api().tell(ApiCall.put("/namespaces/default/services/disk/instances/same/override")
+                .body(new OverrideRequest(InstanceStatus.DRAINING, 0.25, null, "bad disk")));
+        drained.close();
+
+        ConfigurableApplicationContext newPod = run("disk", id, "--roster.discovery.metadata.hostname=another-pod");
+        assertThat(instance("disk", newPod).status()).isEqualTo(InstanceStatus.UP);
+        newPod.close();
+
+        ConfigurableApplicationContext restarted = run("disk", id);
+        assertThat(instance("disk", restarted).status()).isEqualTo(InstanceStatus.DRAINING);
+        assertThat(instance("disk", restarted).weight()).isEqualTo(0.25);
+
+        other.close();
+        await().atMost(SOON).until(() -> ports(restarted, "disk").equals(List.of(port(restarted))));
+    }
+
+    private static int port(ConfigurableApplicationContext context) {
+        return Integer.parseInt(context.getEnvironment().getProperty("local.server.port", "0"));
+    }
+
+    private static List<Integer> ports(ConfigurableApplicationContext caller, String service) {
+        return caller.getBean(DiscoveryClient.class).getInstances(service).stream().map(ServiceInstance::getPort)
+                .toList();
+    }
+
+    private static Instance instance(String service, ConfigurableApplicationContext context) {
+        String id = context.getBean(Registration.class).getInstanceId();
+        return await().atMost(SOON).until(() -> ROSTER.client().registry().find(service, id), Optional::isPresent)
+                .orElseThrow();
     }
 
     @Test
@@ -163,7 +239,22 @@ class StarterIT {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableConfigurationProperties(Greeting.class)
-    static class Application {}
+    static class Application {
+
+        @Bean
+        Broker broker() {
+            return new Broker();
+        }
+    }
+
+    static final class Broker implements HealthIndicator {
+        volatile boolean down;
+
+        @Override
+        public Health health() {
+            return (down ? Health.down() : Health.up()).build();
+        }
+    }
 
     @ConfigurationProperties("greeting")
     static class Greeting {

@@ -6,6 +6,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,39 +21,49 @@ final class AnnouncedInstance {
     /** Longer than the first pause before a reconnect, and well within the second that the server waits. */
     private static final Duration REPORT_AFTER = Duration.ofMillis(350);
 
+    private static final Duration RETRY_FOR = Duration.ofSeconds(1);
+
     private final ScheduledExecutorService scheduler;
     private final AtomicBoolean streaming = new AtomicBoolean();
     private final AtomicBoolean reporting = new AtomicBoolean();
-    private volatile @Nullable InstanceKeeper keeper;
+    private volatile @Nullable Keeper keeper;
 
     /** What the current stream has announced, or the one that is being opened. */
     private volatile @Nullable String announced;
+
+    /** What keeps an instance registered, or listed as unhealthy. */
+    record Keeper(Session session, String service, String id, BooleanSupplier closed) {
+
+        String qualifiedName() {
+            return session.namespace() + "/" + service + "/" + id;
+        }
+    }
 
     AnnouncedInstance(ScheduledExecutorService scheduler) {
         this.scheduler = scheduler;
     }
 
     /** Announces this instance from the next stream on, unless another one is announced and still kept. */
-    synchronized void set(InstanceKeeper next) {
+    synchronized void set(Keeper next) {
         if (kept() == null) {
             keeper = next;
         }
     }
 
-    private @Nullable InstanceKeeper kept() {
-        InstanceKeeper current = keeper;
-        return current == null || current.state() == InstanceKeeper.State.CLOSED ? null : current;
+    private @Nullable Keeper kept() {
+        Keeper current = keeper;
+        return current == null || current.closed().getAsBoolean() ? null : current;
     }
 
     /** Returns whether the stream has to be opened again to announce the instance. */
     boolean isMissing() {
-        InstanceKeeper current = kept();
+        Keeper current = kept();
         return current != null && !current.qualifiedName().equals(announced);
     }
 
     /** Chooses what the next stream announces. */
     void beforeOpening() {
-        InstanceKeeper current = kept();
+        Keeper current = kept();
         announced = current == null ? null : current.qualifiedName();
     }
 
@@ -89,13 +100,13 @@ final class AnnouncedInstance {
     }
 
     private void reportUnlessOpen() {
-        InstanceKeeper current = kept();
+        Keeper current = kept();
         // One at a time: against a member that hangs, reports must not take the thread of the heartbeats.
         if (current != null && !streaming.get() && reporting.compareAndSet(false, true)) {
             try {
-                current.reportAlive();
+                new HttpRegistry(current.session().retryingFor(RETRY_FOR)).reportAlive(current.service(), current.id());
             } catch (RosterException e) {
-                LOG.debug("{} could not report that it is reconnecting", current, e);
+                LOG.debug("{} could not report that it is reconnecting", current.qualifiedName(), e);
             } finally {
                 reporting.set(false);
             }

@@ -139,7 +139,7 @@ final class ClientRuntime {
             throw new IllegalStateException("the client is closed");
         }
         UnhealthyInstanceKeeper keeper = new UnhealthyInstanceKeeper(session, service, id, registration, clock, random,
-                scheduler, unhealthyKeepers::remove);
+                scheduler, stream::announce, unhealthyKeepers::remove);
         keeper.update(failing);
         unhealthyKeepers.add(keeper);
         keeper.schedule(Duration.ZERO);

@@ -55,8 +55,10 @@ record HttpRegistry(Session session) implements RegistryOperations {
         session.tell(Call.idempotent("PUT", instance(service, id).literal("/connection/heartbeat"), null));
     }
 
-    void reportUnhealthy(String service, String id, UnhealthyRequest request) {
-        session.tell(Call.idempotent("PUT", instance(service, id).literal("/unhealthy"), request));
+    /** @param replaces the revision of the healthy registration to replace, 0 for none */
+    void reportUnhealthy(String service, String id, UnhealthyRequest request, long replaces) {
+        Call call = Call.idempotent("PUT", instance(service, id).literal("/unhealthy"), request);
+        session.tell(replaces == 0 ? call : call.withQuery("replaces", Long.toString(replaces)));
     }
 
     void renewUnhealthy(String service, String id) {

@@ -52,7 +52,7 @@ public final class InstanceKeeper implements AutoCloseable {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final ScheduledExecutorService scheduler;
-    private final Consumer<InstanceKeeper> announce;
+    private final Consumer<AnnouncedInstance.Keeper> announce;
     private final Consumer<InstanceKeeper> onClose;
     private final Backoff backoff;
     private final CompletableFuture<Instance> first = new CompletableFuture<>();
@@ -83,7 +83,7 @@ public final class InstanceKeeper implements AutoCloseable {
 
     InstanceKeeper(Session session, String service, String id, InstanceRegistration registration, InstantSource clock,
             RandomGenerator random, ScheduledExecutorService scheduler, LeaseGroups groups,
-            Consumer<InstanceKeeper> announce, Consumer<InstanceKeeper> onClose) {
+            Consumer<AnnouncedInstance.Keeper> announce, Consumer<InstanceKeeper> onClose) {
         this.announce = announce;
         this.session = session;
         this.service = service;
@@ -150,15 +150,7 @@ public final class InstanceKeeper implements AutoCloseable {
      */
     public void enableCrashDetection() {
         announced = true;
-        announce.accept(this);
-    }
-
-    String qualifiedName() {
-        return session.namespace() + "/" + service + "/" + id;
-    }
-
-    void reportAlive() {
-        new HttpRegistry(session.retryingFor(LEAVE_FOR)).reportAlive(service, id);
+        announce.accept(new AnnouncedInstance.Keeper(session, service, id, () -> state == State.CLOSED));
     }
 
     void start() {

@@ -1,8 +1,8 @@
 package dev.roster.client;
 
 import dev.roster.api.registry.FailingIndicator;
+import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceRegistration;
-import dev.roster.api.registry.InstanceStatus;
 import dev.roster.api.registry.UnhealthyRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one instance listed as unhealthy: reports it, sends heartbeats at a third of its time to live, and reports it
- * again when the server no longer has it. The report replaces a registration of the same id. If the report fails, that
+ * again when the server no longer has it. The report replaces a registration of the same id in one step, so that callers keep the instance if no other is healthy. If the report fails, that
  * registration is removed instead, so that the instance gets no traffic, and the report is tried again. Thread-safe.
  */
 public final class UnhealthyInstanceKeeper implements AutoCloseable {
@@ -33,9 +33,11 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
     private static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
     private static final Duration RETRY_FOR = Duration.ofSeconds(1);
     private static final int HEARTBEATS_PER_TTL = 3;
+    private static final int MAX_CONFLICTS = 3;
     private static final double JITTER = 0.1;
     private static final Logger LOG = LoggerFactory.getLogger(UnhealthyInstanceKeeper.class);
 
+    private final Session session;
     private final HttpRegistry registry;
     private final HttpRegistry heartbeats;
     private final Duration ttl;
@@ -45,6 +47,7 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final ScheduledExecutorService scheduler;
+    private final Consumer<AnnouncedInstance.Keeper> announce;
     private final Consumer<UnhealthyInstanceKeeper> onClose;
 
     /** Held during an attempt; guards the four fields below. */
@@ -61,7 +64,9 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
 
     UnhealthyInstanceKeeper(Session session, String service, String id, InstanceRegistration registration,
             InstantSource clock, RandomGenerator random, ScheduledExecutorService scheduler,
-            Consumer<UnhealthyInstanceKeeper> onClose) {
+            Consumer<AnnouncedInstance.Keeper> announce, Consumer<UnhealthyInstanceKeeper> onClose) {
+        this.session = session;
+        this.announce = announce;
         this.registry = new HttpRegistry(session.retryingFor(RETRY_FOR));
         this.ttl = Objects.requireNonNullElse(registration.ttl(), DEFAULT_TTL);
         this.heartbeats = new HttpRegistry(session.retryingFor(RETRY_FOR).forHeartbeats(ttl));
@@ -89,6 +94,11 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
     /** Returns whether the last report or heartbeat has succeeded. */
     public boolean isListed() {
         return listed;
+    }
+
+    /** Lets the server notice a crash of this process, as {@link InstanceKeeper#enableCrashDetection} does. */
+    public void enableCrashDetection() {
+        announce.accept(new AnnouncedInstance.Keeper(session, service, id, closed::get));
     }
 
     void schedule(Duration delay) {
@@ -157,19 +167,26 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
 
     private void report(List<FailingIndicator> current) {
         UnhealthyRequest request = new UnhealthyRequest(registration, current);
-        try {
-            registry.reportUnhealthy(service, id, request);
-        } catch (RosterRejectedException e) {
-            if (!e.is("conflict")) {
-                throw e;
-            }
-            // Still registered as healthy: it was not drained, or a crashed predecessor had the same id.
-            registry.say(service, id, InstanceStatus.DRAINING);
-            registry.reportUnhealthy(service, id, request);
+        long replaces = 0;
+        for (int conflicts = 0; !tryToReport(request, replaces, conflicts < MAX_CONFLICTS); conflicts++) {
+            replaces = registry.find(service, id).map(Instance::revision).orElse(0L);
         }
         mayBeRegistered = false;
         reported = current;
         reportedAt = clock.instant();
+    }
+
+    /** Returns false if the instance is registered as healthy, at another revision. */
+    private boolean tryToReport(UnhealthyRequest request, long replaces, boolean mayRetry) {
+        try {
+            registry.reportUnhealthy(service, id, request, replaces);
+            return true;
+        } catch (RosterRejectedException e) {
+            if (mayRetry && e.is("conflict")) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** Returns whether the server has responded. */
@@ -185,7 +202,7 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
 
     /** Stops the heartbeats and leaves the record, for the registration of the recovered instance to replace. */
     public void release() {
-        end(false);
+        end(() -> {});
     }
 
     /**
@@ -194,10 +211,37 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
      */
     @Override
     public void close() {
-        end(true);
+        end(this::remove);
     }
 
-    private void end(boolean remove) {
+    /**
+     * Closes this keeper, and first drains the instance if callers get it because no other is healthy.
+     *
+     * @param wait how long to wait for their acknowledgements at most, 0 to 25 s
+     * @return whether it was drained
+     */
+    public boolean drainAndClose(Duration wait) {
+        AtomicBoolean drained = new AtomicBoolean();
+        end(() -> {
+            try {
+                registry.drain(service, id, wait);
+                drained.set(true);
+            } catch (RosterException e) {
+                // As a rule because it is not offered, and therefore not found.
+                LOG.debug("{} was not drained: {}", this, e.getMessage());
+            }
+            remove();
+        });
+        return drained.get();
+    }
+
+    private void remove() {
+        if (mayBeRegistered || !reported.isEmpty()) {
+            deregister();
+        }
+    }
+
+    private void end(Runnable last) {
         if (closed.getAndSet(true)) {
             return;
         }
@@ -207,9 +251,7 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
         }
         work.lock();
         try {
-            if (remove && (mayBeRegistered || !reported.isEmpty())) {
-                deregister();
-            }
+            last.run();
         } finally {
             work.unlock();
         }

@@ -133,7 +133,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
         }
     }
 
-    void announce(InstanceKeeper keeper) {
+    void announce(AnnouncedInstance.Keeper keeper) {
         instance.set(keeper);
         reopenIfOutdated();
     }

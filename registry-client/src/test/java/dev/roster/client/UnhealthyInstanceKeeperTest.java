@@ -60,13 +60,13 @@ class UnhealthyInstanceKeeperTest {
     }
 
     @Test
-    void drainsARegistrationThatIsStillHealthy() {
+    void replacesAHealthyRegistrationWithoutDrainingIt() {
         server.next(Answer.problem(409, "conflict", "")).next(Answer.json(200, """
                 {"namespace": "default", "service": "orders", "id": "a", "host": "h", "port": 80,
                  "registeredAt": "2026-01-02T03:04:05Z", "revision": 7}"""));
         UnhealthyInstanceKeeper keeper = keep();
 
-        assertBeginsWith(REPORT, "PUT " + PATH + "/status", REPORT, RENEW);
+        assertBeginsWith(REPORT, "GET " + PATH, REPORT + "?replaces=7", RENEW);
         keeper.release();
         assertThat(lines()).doesNotContain(DEREGISTER);
     }

@@ -8,6 +8,10 @@ public enum BulkAction {
     AMEND,
     /** Removes the override. */
     RELEASE,
+    /** Removes the overridden status, such as a drain, and keeps the rest of the override. */
+    RELEASE_STATUS,
+    /** Removes the overridden weight, and keeps the rest of the override. */
+    RELEASE_WEIGHT,
     /** Removes the instances. */
     REMOVE
 }

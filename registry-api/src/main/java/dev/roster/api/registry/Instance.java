@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
  * @param registeredAt when this registration was written, by the clock of the member that received the request
  * @param revision store revision of the last change of this record
  * @param origin the original data from another registry's client, null if it was registered by this API
- * @param failing the health indicators that it reports as failing, in which case it gets no traffic; otherwise null
+ * @param failing the health indicators that it reports as failing; otherwise null, and always in lookups
+ * @param lastResort true if callers get it only because its service has no better instance: in spite of failing
+ *     indicators, a remembered drain or missing heartbeats. Otherwise null
+ * @param silentSince since when self-preservation keeps it without heartbeats, otherwise null
  */
 public record Instance(String namespace, String service, String id, String host, int port, boolean secure,
         Map<String, Integer> ports, @Nullable Duration ttl, InstanceStatus status, StatusSource statusSource,
@@ -42,7 +45,8 @@ public record Instance(String namespace, String service, String id, String host,
         @Nullable String version,
         List<String> tags, double weight, Map<String, String> metadata, List<Check> checks,
         @Nullable InstanceOverride override, @Nullable HostMaintenance maintenance, Instant registeredAt,
-        long revision, @Nullable InstanceOrigin origin, @Nullable List<FailingIndicator> failing) {
+        long revision, @Nullable InstanceOrigin origin, @Nullable List<FailingIndicator> failing,
+        @Nullable Boolean lastResort, @Nullable Instant silentSince) {
     public Instance {
         if (statusSource == null) {
             // A last good copy on disk may be from before there were checks and weights.
@@ -63,6 +67,6 @@ public record Instance(String namespace, String service, String id, String host,
             @Nullable String zone, Map<String, String> metadata, Instant registeredAt, long revision) {
         this(namespace, service, id, host, port, secure, Map.of(), ttl, InstanceStatus.UP, StatusSource.REGISTERED,
                 registeredAt, false, 0, zone, null, null, List.of(), 1, metadata, List.of(), null, null, registeredAt,
-                revision, null, null);
+                revision, null, null, null, null);
     }
 }

@@ -7,10 +7,12 @@ import dev.roster.cli.command.Refused;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.client.InstanceKeeper;
 import dev.roster.client.RosterException;
+import dev.roster.internal.LocalHost;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The registration of the program: starting until it listens, then up. */
@@ -50,8 +52,8 @@ final class ProgramInstance implements AutoCloseable {
     }
 
     private InstanceRegistration registration(InstanceStatus status) {
-        return new InstanceRegistration(host, port, null, null, null, null, status, null, null, null, null, null, null,
-                null);
+        return new InstanceRegistration(host, port, null, null, null, null, status, null, null, null, null, null,
+                Map.of(LocalHost.METADATA, LocalHost.name()), null);
     }
 
     void markUpIfListening() {

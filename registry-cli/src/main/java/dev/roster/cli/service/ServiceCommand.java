@@ -6,8 +6,7 @@ import dev.roster.api.overview.RequestFailure;
 import dev.roster.api.registry.CheckStatus;
 import dev.roster.api.registry.DrainResult;
 import dev.roster.api.registry.Instance;
-import dev.roster.api.registry.InstanceOverride;
-import dev.roster.api.registry.OverrideRequest;
+import dev.roster.api.registry.RememberedOverride;
 import dev.roster.api.registry.ServiceHealth;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceReport;
@@ -77,7 +76,14 @@ public final class ServiceCommand extends NamespaceOptions implements CommandGro
         protected Result run(NamespaceApi api) {
             ServiceInstances found = api.ask(api.get("/services/{service}/report", service), ServiceInstances.class);
             warnOfFailures(api, service);
-            return Result.of(found, table(found));
+            List<RememberedOverride> gone = api.client().api()
+                    .list(api.get("/services/{service}/overrides", service), RememberedOverride.class).items()
+                    .stream().filter(one -> one.goneAt() != null).toList();
+            Table remembered = new Table("GONE INSTANCE", "HOST", "STATUS", "WEIGHT", "REMEMBERED UNTIL", "REASON");
+            gone.forEach(one -> remembered.add(one.id(), Objects.requireNonNullElse(one.hostName(), one.host()),
+                    one.override().status(), one.override().weight(), one.expiresAt(),
+                    "set by " + one.override().by() + ": " + one.override().reason()));
+            return Result.of(found, table(found) + (gone.isEmpty() ? "" : "\n\n" + remembered));
         }
     }
 
@@ -125,15 +131,11 @@ public final class ServiceCommand extends NamespaceOptions implements CommandGro
         protected Result run(NamespaceApi api) throws Refused {
             String path = "/services/{service}/instances/{id}";
             if (undo) {
-                InstanceOverride old = api.ask(api.get(path, service, id), Instance.class).override();
-                // A weight or metadata that an operator has set is no part of the drain.
-                api.client().api()
-                        .tell(old == null || (old.weight() == null && old.metadata().isEmpty())
-                                ? api.delete(path + "/override", service, id)
-                                : api.put(path + "/override", service, id)
-                                        .body(new OverrideRequest(null, old.weight(), old.metadata(), old.reason())));
-                Instance now = api.ask(api.get(path, service, id), Instance.class);
-                return Result.of(now, id + " is " + Table.cell(now.status()) + ".");
+                api.client().api().tell(api.delete(path + "/override", service, id).query("only", "status"));
+                return api.find(api.get(path, service, id), Instance.class)
+                        .map(now -> Result.of(now, id + " is " + Table.cell(now.status()) + "."))
+                        .orElseGet(
+                                () -> Result.of(Map.of("id", id), id + " will get traffic when it registers again."));
             }
             if (!force && api
                     .list(api.get("/services/{service}/instances", service).query("healthy", true), Instance.class, 2)
@@ -212,6 +214,12 @@ public final class ServiceCommand extends NamespaceOptions implements CommandGro
                 .ifPresent(one -> reasons.add("set by " + one.by() + ": " + one.reason()));
         Optional.ofNullable(instance.maintenance())
                 .ifPresent(one -> reasons.add("maintenance by " + one.by() + ": " + one.reason()));
+        if (instance.silentSince() != null) {
+            reasons.add("no heartbeat, kept by self-preservation");
+        }
+        if (instance.lastResort() != null) {
+            reasons.add("gets traffic because no other instance is healthy");
+        }
         if (instance.flapping()) {
             reasons.add("flapping");
         }

@@ -193,6 +193,7 @@ import dev.roster.api.registry.GrpcProbe;
 import dev.roster.api.registry.HeartbeatRequest;
 import dev.roster.api.registry.HeartbeatResult;
 import dev.roster.api.registry.HostMaintenance;
+import dev.roster.api.registry.HostNamespace;
 import dev.roster.api.registry.HttpProbe;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceLease;
@@ -208,6 +209,7 @@ import dev.roster.api.registry.MaintenanceRequest;
 import dev.roster.api.registry.OverrideRequest;
 import dev.roster.api.registry.ProbeTls;
 import dev.roster.api.registry.Protection;
+import dev.roster.api.registry.RememberedOverride;
 import dev.roster.api.registry.RoutingRuleState;
 import dev.roster.api.registry.RoutingSubset;
 import dev.roster.api.registry.ServiceDefinition;
@@ -332,7 +334,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             Check.class, CheckRegistration.class,
             CheckReportRequest.class, DrainResult.class, FlapRules.class, GrpcProbe.class, HeartbeatRequest.class,
             InstanceLease.class, InstanceLeaseRequest.class,
-            HeartbeatResult.class, HostMaintenance.class, HttpProbe.class, Instance.class, InstanceName.class,
+            HeartbeatResult.class, HostMaintenance.class, HostNamespace.class, RememberedOverride.class,
+            HttpProbe.class, Instance.class, InstanceName.class,
             InstanceOrigin.class, InstanceOverride.class, InstanceRegistration.class, LoadBalancingTable.class,
             MaintenanceRequest.class,
             OverrideRequest.class, ProbeTls.class, Protection.class, ServiceDefinition.class,

@@ -1,5 +1,6 @@
 package dev.roster.spring.registration;
 
+import dev.roster.internal.LocalHost;
 import dev.roster.spring.discovery.InstanceMetadata;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -11,7 +12,7 @@ import org.springframework.boot.info.GitProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 
-/** Collects what an instance runs, for its metadata: version, commit, start time, profiles and Java version. */
+/** Collects what an instance runs, for its metadata: version, commit, start time, profiles, host name and Java version. */
 final class BuildFacts {
 
     /** The server's limit for a value of metadata. */
@@ -33,6 +34,7 @@ final class BuildFacts {
         add(facts, InstanceMetadata.PROFILES, String.join(",", environment.getActiveProfiles()));
         add(facts, InstanceMetadata.START_TIME,
                 Instant.ofEpochMilli(context.getStartupDate()).truncatedTo(ChronoUnit.SECONDS).toString());
+        add(facts, LocalHost.METADATA, LocalHost.name());
         add(facts, InstanceMetadata.JAVA, System.getProperty("java.version"));
         return facts;
     }

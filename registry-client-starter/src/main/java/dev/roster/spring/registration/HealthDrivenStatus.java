@@ -133,8 +133,11 @@ final class HealthDrivenStatus implements SmartLifecycle, ApplicationListener<Av
             badAnswers++;
             boolean enough = answer.state() == State.NOT_READY || badAnswers >= settings.failures();
             if (serving && enough && isRegistrable()) {
-                LOG.atLevel(answer.state() == State.NOT_READY ? routine : Level.WARN)
-                        .log("{} is taken out of service: {}", registration, answer.reason());
+                LOG.atLevel(answer.state() == State.NOT_READY ? routine : Level.WARN).log(
+                        "{} is taken out of service: {}{}", registration, answer.reason(),
+                        answer.state() == State.NOT_READY
+                                ? ""
+                                : ". Callers get it only while no other instance is healthy");
             }
             serving = serving && !enough;
         }

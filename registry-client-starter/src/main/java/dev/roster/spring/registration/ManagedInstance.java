@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an instance registered while the application is healthy and its status is not overridden. It drains before it
- * leaves, and is listed as unhealthy if its health is the reason. Thread-safe. A change blocks for up to a few seconds
+ * leaves. If its health indicators fail, it is listed as unhealthy instead, and the server decides whether callers get it. Thread-safe. A change blocks for up to a few seconds
  * on the server, and leaving also waits for the instance's callers.
  */
 final class ManagedInstance {
@@ -126,8 +126,8 @@ final class ManagedInstance {
             unhealthy = null;
             if (wanted) {
                 record.release();
-            } else {
-                record.close();
+            } else if (record.drainAndClose(drainTimeout)) {
+                goneAt = clock.instant();
             }
         }
         InstanceKeeper kept = keeper;
@@ -142,7 +142,7 @@ final class ManagedInstance {
         } else if (!wanted && kept != null) {
             keeper = null;
             boolean known = kept.state() == InstanceKeeper.State.REGISTERED;
-            if (known && !drainTimeout.isZero()) {
+            if (known && !listed && !drainTimeout.isZero()) {
                 kept.drain(drainTimeout);
             }
             if (listed) {
@@ -155,8 +155,12 @@ final class ManagedInstance {
         if (listed && record != null) {
             record.update(failing);
         } else if (listed) {
-            unhealthy = client.keepUnhealthy(registration.getServiceId(), registration.getInstanceId(),
-                    registration.toRequest(), failing);
+            UnhealthyInstanceKeeper next = client.keepUnhealthy(registration.getServiceId(),
+                    registration.getInstanceId(), registration.toRequest(), failing);
+            if (crashDetection) {
+                next.enableCrashDetection();
+            }
+            unhealthy = next;
         }
     }
 }

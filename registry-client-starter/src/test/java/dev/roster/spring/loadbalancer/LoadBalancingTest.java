@@ -180,8 +180,8 @@ class LoadBalancingTest {
         return new RosterServiceInstance(new Instance("default", "stock", "a", "h", 1, false, Map.of(),
                 Duration.ofSeconds(30), InstanceStatus.UP, StatusSource.REGISTERED, NOW, false, 0, null, null, null,
                 List.of(), weight, metadata, List.of(),
-                override == null ? null : new InstanceOverride(null, override, Map.of(), "", "eve", NOW), null, NOW,
-                1, null, null));
+                override == null ? null : new InstanceOverride(null, override, Map.of(), "", "eve", NOW), null, NOW, 1,
+                null, null, null, null));
     }
 
     @Test

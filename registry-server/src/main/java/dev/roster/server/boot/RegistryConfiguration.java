@@ -10,6 +10,7 @@ import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.EmptyServices;
 import dev.roster.server.registry.ExpiredCheckReports;
 import dev.roster.server.registry.HeldInstances;
+import dev.roster.server.registry.HeldLeases;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.InstanceStates;
@@ -17,6 +18,7 @@ import dev.roster.server.registry.KnownServices;
 import dev.roster.server.registry.LoadBalancing;
 import dev.roster.server.registry.OperatorActions;
 import dev.roster.server.registry.RegistryCounts;
+import dev.roster.server.registry.RegistryReconciler;
 import dev.roster.server.registry.RegistryRules;
 import dev.roster.server.registry.SelfReports;
 import dev.roster.server.registry.ServiceCatalog;
@@ -121,6 +123,13 @@ class RegistryConfiguration {
         return new CrashDetector(properties.registry().crashDetection(), new SuspectedInstances(store, clock), lost,
                 peers,
                 cluster, store, System::nanoTime, meters);
+    }
+
+    @Bean
+    Job registryReconcilerJob(Store store, InstantSource clock, HeldLeases held, CatchUp catchUp) {
+        RegistryReconciler reconciler = new RegistryReconciler(store, clock, held);
+        return Job.every("registry-reconciler", RegistryReconciler.INTERVAL, reconciler::reconcile).leaderOnly()
+                .onlyIf(catchUp::isReached).whenSkipped(reconciler::reset);
     }
 
     @Bean

@@ -23,6 +23,7 @@ import dev.roster.server.lifecycle.LocalMembership;
 import dev.roster.server.lifecycle.MemberRebuild;
 import dev.roster.server.lifecycle.MemberRejoin;
 import dev.roster.server.lifecycle.ServedContext;
+import dev.roster.server.registry.HeldLeases;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.security.audit.AuditedStore;
@@ -170,6 +171,11 @@ class StoreConfiguration {
     @Bean
     LeaseExpiry leaseExpiry(AtomixReplicator replicator) {
         return new EngineLeaseExpiry(replicator);
+    }
+
+    @Bean
+    HeldLeases heldLeases(AtomixReplicator replicator) {
+        return replicator::heldLeases;
     }
 
     @Bean

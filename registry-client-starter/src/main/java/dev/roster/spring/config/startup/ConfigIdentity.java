@@ -1,11 +1,9 @@
 package dev.roster.spring.config.startup;
 
 import dev.roster.api.config.ConfigClient;
+import dev.roster.internal.LocalHost;
 import dev.roster.spring.config.load.ImportedItems;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -45,20 +43,10 @@ record ConfigIdentity(String application, @Nullable String givenId, String port,
         if (givenId != null) {
             return new ConfigClient(allowed(givenId), null, labels);
         }
-        String prefix = application + ":" + host() + ":";
+        String prefix = application + ":" + LocalHost.name() + ":";
         // A port that is chosen at the start does not tell two instances on one host apart.
         return new ConfigClient(allowed(port.equals("0") ? prefix + UUID.randomUUID() : unique.apply(prefix + port)),
                 null, labels);
-    }
-
-    private static String host() {
-        @Nullable
-        String name = System.getenv("HOSTNAME");
-        try {
-            return name == null || name.isBlank() ? InetAddress.getLocalHost().getHostName() : name;
-        } catch (UnknownHostException e) {
-            return Objects.requireNonNullElse(System.getenv("COMPUTERNAME"), "localhost");
-        }
     }
 
     private static String allowed(String id) {

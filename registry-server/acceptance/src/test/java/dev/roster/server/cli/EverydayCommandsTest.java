@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Services, flags, keys, canaries and contexts. */
@@ -27,6 +28,20 @@ class EverydayCommandsTest extends CommandTest {
         assertThat(roster(1, "service drain orders two")).contains("--force");
         assertThat(roster(0, "service drain orders one --undo")).contains("one is up");
         assertThat(json(0, "service watch orders --count=1").get("instances")).hasSize(2);
+    }
+
+    @Test
+    void showsAndLiftsTheDrainOfAnInstanceThatHasGone() throws Exception {
+        register("one");
+        register("two");
+        roster(0, "service drain orders one --reason=disk");
+        admin().ok("DELETE", "/services/orders/instances/one", "");
+
+        Awaitility.await().atMost(PATIENCE).pollInSameThread().untilAsserted(
+                () -> assertThat(roster(0, "service show orders")).contains("GONE INSTANCE", "set by admin: disk"));
+        assertThat(roster(0, "service drain orders one --undo")).contains("when it registers again");
+
+        assertThat(roster(0, "service show orders")).doesNotContain("GONE INSTANCE");
     }
 
     @Test

@@ -28,13 +28,14 @@ class UnhealthyApiTest extends ServerTest {
             + "\"message\":\"no route to redis://app:s3cr3t@cache\"}]}";
 
     @Test
-    void getsNoTrafficByAnyWayNotEvenUnderAProtectionThreshold() throws IOException, InterruptedException {
+    void getsNoTrafficBesideAHealthyInstanceNotEvenUnderAProtectionThreshold()
+            throws IOException, InterruptedException {
         String service = SERVICES + "unhealthy-guarded";
         put(service + "/definition", "{\"protectionThreshold\":1}");
+        put(service + "/instances/i-up", "{" + ADDRESS + "}");
         put(service + "/instances/i-ill", "{" + ADDRESS + ",\"status\":\"draining\"}");
         put(service + "/instances/i-ill/unhealthy", REPORT);
         put(service + "/instances/i-down", "{" + ADDRESS + ",\"status\":\"down\"}");
-        put(service + "/instances/i-up", "{" + ADDRESS + "}");
 
         for (String way : List.of("", "?healthy=true", "/instances?healthy=true", "/load-balancing")) {
             assertThat(send(asAdmin(service + way)).body()).as(way).contains("i-up", "i-down").doesNotContain("i-ill");

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.config.git.GitSource;
 import dev.roster.server.registry.HostMaintenances;
+import dev.roster.server.registry.InstanceAction;
 import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.OperatorActions;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.RegistryRules;
@@ -110,8 +112,30 @@ class InstancesAfterRestoreTest {
 
         center.restore(backup);
 
-        assertThat(status()).isEmpty();
-        assertThat(RegistryView.withUnhealthy(center.store.view()).findInstance(KEY)).isPresent();
+        assertThat(status()).hasValue(InstanceStatus.DOWN);
+        assertThat(RegistryView.withUnhealthy(center.store.view()).findInstance(KEY).orElseThrow().failing())
+                .hasSize(1);
+    }
+
+    @Test
+    void aRestoreNeitherTakesBackADrainNorBringsOneBack() {
+        var operator = new OperatorActions(center.store, center.local.clock);
+        register(1, InstanceStatus.UP);
+        byte[] before = center.backup();
+        operator.apply(ADMIN, KEY, InstanceAction.Amend.drain("disk", "ann", center.local.clock.instant()));
+        byte[] drained = center.backup();
+
+        center.restore(before);
+        assertThat(status()).hasValue(InstanceStatus.DRAINING);
+
+        catalog.deregister(ADMIN, KEY);
+        center.restore(before);
+        assertThat(status()).hasValue(InstanceStatus.DRAINING);
+
+        operator.apply(ADMIN, KEY, new InstanceAction.Release());
+        center.restore(drained);
+        assertThat(status()).hasValue(InstanceStatus.UP);
+        assertThat(operator.remembered(ADMIN, KEY.service())).isEmpty();
     }
 
     @Test

@@ -78,7 +78,8 @@ final class ExportPage {
 
     /** Failover instances are not exported, since they would loop back. */
     private static @Nullable InstanceOffer offer(@Nullable RegisteredInstance instance) {
-        if (instance == null || !instance.status().isHealthy() || FailoverInstances.isStandIn(instance)) {
+        if (instance == null || !instance.status().isHealthy() || instance.isDrainSuspended()
+                || FailoverInstances.isStandIn(instance)) {
             return null;
         }
         Endpoint endpoint = instance.registration().endpoint();

@@ -33,7 +33,7 @@ public final class Discovery {
      */
     public SelectedService select(Caller caller, ServiceKey service, Selection selection) {
         caller.require(Role.READER, service.place());
-        return select(new RegistryView(store.view()), service, selection);
+        return select(new RegistryView(store.view()).service(service).forCallers(), selection);
     }
 
     /**
@@ -69,7 +69,8 @@ public final class Discovery {
         caller.require(Role.READER, service.place());
         RegistryView view = RegistryView.withUnhealthy(
                 from == null ? store.view() : store.viewAt(new Revision(from.revision())));
-        List<RegisteredInstance> all = select(view, service, selection).instances();
+        RegisteredService found = view.service(service);
+        List<RegisteredInstance> all = select(selection.healthy() ? found.forCallers() : found, selection).instances();
         int begin = from == null ? 0 : behind(all, from.after());
         int end = Math.min(all.size(), begin + limit);
         return new InstancePage(view.revision(), all.subList(begin, end), end < all.size());
@@ -108,10 +109,9 @@ public final class Discovery {
                 + 1;
     }
 
-    private static SelectedService select(RegistryView view, ServiceKey key, Selection selection) {
-        RegisteredService service = view.service(key);
+    private static SelectedService select(RegisteredService service, Selection selection) {
         if (!service.exists()) {
-            throw new ServiceNotFoundException(key);
+            throw new ServiceNotFoundException(service.key());
         }
         Protection protection = service.protection();
         InstanceFilter selector = selector(service.definition(), selection.selector());

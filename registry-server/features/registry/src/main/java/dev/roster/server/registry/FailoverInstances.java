@@ -86,7 +86,7 @@ public final class FailoverInstances {
         List<Compare> found = new ArrayList<>();
         view.scan(RegistryKeys.instances(service), stored -> {
             RegisteredInstance instance = InstanceRecord.read(stored);
-            if (!isStandIn(instance) && instance.status().isHealthy()) {
+            if (!isStandIn(instance) && instance.status().isHealthy() && !instance.isLastResort()) {
                 found.add(Compare.modifiedAt(stored.key(), stored.modified()));
             }
             return found.isEmpty();

@@ -2,7 +2,6 @@ package dev.roster.server.registry;
 
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
 import dev.roster.server.registry.name.InstanceKey;
-import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.OptimisticChange;
@@ -16,26 +15,32 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Handles heartbeats by renewing the leases of instance keys. Writes only to take one out of a shared lease. */
 final class Heartbeats {
     private final Store store;
     private final InstanceLeases instanceLeases;
-    private final Function<InstanceKey, Key> keys;
+    private final boolean unhealthy;
 
-    Heartbeats(Store store, InstanceLeases instanceLeases, Function<InstanceKey, Key> keys) {
+    /** @param unhealthy whether to renew unhealthy records, or the other instances */
+    Heartbeats(Store store, InstanceLeases instanceLeases, boolean unhealthy) {
         this.store = store;
         this.instanceLeases = instanceLeases;
-        this.keys = keys;
+        this.unhealthy = unhealthy;
+    }
+
+    private Optional<KeyValue> find(ReadView view, InstanceKey instance) {
+        return view.find(RegistryKeys.of(instance)).filter(stored -> InstanceRecord.isUnhealthy(stored) == unhealthy)
+                .or(() -> unhealthy ? view.find(RegistryKeys.unhealthy(instance)) : Optional.empty());
     }
 
     /** Renews one instance, and returns whether it is registered. The usual case avoids the cost of a batch. */
     boolean renew(InstanceKey instance) {
         ReadView view = store.view();
-        LeaseId lease = view.find(keys.apply(instance)).map(KeyValue::lease).orElse(LeaseId.NONE);
+        LeaseId lease = find(view, instance).map(KeyValue::lease).orElse(LeaseId.NONE);
         boolean renewed = !lease.isNone() && !SharedLease.isShared(view, lease)
                 && Outcome.await(store.keepAlive(List.of(lease))).isEmpty();
         return renewed || renew(List.of(instance)).isEmpty();
@@ -58,7 +63,7 @@ final class Heartbeats {
             Map<InstanceKey, KeyValue> sharing = new LinkedHashMap<>();
             for (InstanceKey instance : left) {
                 @Nullable
-                KeyValue present = view.find(keys.apply(instance)).orElse(null);
+                KeyValue present = find(view, instance).orElse(null);
                 if (present != null && SharedLease.isShared(view, present.lease())) {
                     sharing.put(instance, present);
                 } else if (present != null && !present.lease().equals(tried.get(instance))) {

@@ -22,6 +22,7 @@ import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +113,28 @@ public final class HostMaintenances {
         ReadView view = store.view();
         return new Listing(view.revision().value(), view.read(RegistryKeys.hosts(namespace), Integer.MAX_VALUE).keys()
                 .stream().map(HostRecord::read).toList());
+    }
+
+    /** A namespace with the number of its instances on a host, and whether the host is in maintenance there. */
+    public record Use(NamespaceName namespace, int instances, boolean inMaintenance) {}
+
+    /** Returns the namespaces that use a host or have it in maintenance, as far as the caller may read them. */
+    public List<Use> uses(Caller caller, String host) {
+        HostMaintenance.checkHost(host);
+        ReadView view = store.view();
+        RegistryView registry = RegistryView.withUnhealthy(view);
+        SortedSet<NamespaceName> namespaces = registry.namespaces();
+        view.read(RegistryKeys.hosts(), Integer.MAX_VALUE).keys()
+                .forEach(stored -> namespaces.add(RegistryKeys.namespaceOfHost(stored.key())));
+        return namespaces.stream()
+                .filter(namespace -> caller.rights().allowSomewhere(Role.READER, namespace, Kind.SERVICES))
+                .map(namespace -> new Use(namespace,
+                        registry.instances(namespace,
+                                one -> one.registration().endpoint().host().equals(host)
+                                        && caller.may(Role.READER, one.key().service().place()),
+                                Integer.MAX_VALUE).size(),
+                        view.find(RegistryKeys.ofHost(namespace, host)).isPresent()))
+                .filter(use -> use.instances > 0 || use.inMaintenance).toList();
     }
 
     private Changes mark(NamespaceName namespace, String host, @Nullable HostMaintenance maintenance,

@@ -54,15 +54,38 @@ public sealed interface InstanceAction {
                     word.at());
             boolean said = both.status() == old.status() && Objects.equals(both.weight(), old.weight())
                     && both.metadata().equals(old.metadata());
-            return Optional.of(said ? before : new OperatorOverrides(both, before.maintenance()));
+            // A drain that an operator repeats is meant for the present process.
+            return Optional.of(new OperatorOverrides(said ? old : both, before.maintenance(),
+                    before.remembered() && word.status() == null));
         }
     }
 
-    /** Removes the operator override. */
-    record Release() implements InstanceAction {
+    /** Removes the operator override, or a part of it. */
+    record Release(Part part) implements InstanceAction {
+
+        /** What to remove. */
+        public enum Part {
+            ALL, STATUS, WEIGHT
+        }
+
+        public Release() {
+            this(Part.ALL);
+        }
+
         @Override
         public Optional<OperatorOverrides> applyTo(OperatorOverrides before) {
-            return Optional.of(new OperatorOverrides(null, before.maintenance()));
+            OperatorOverride old = before.override();
+            return Optional.of(
+                    new OperatorOverrides(old == null ? null : rest(old), before.maintenance(), before.remembered()));
+        }
+
+        @Nullable
+        OperatorOverride rest(OperatorOverride old) {
+            return switch (part) {
+                case ALL -> null;
+                case STATUS -> old.with(null, old.weight(), old.metadata());
+                case WEIGHT -> old.with(old.status(), null, old.metadata());
+            };
         }
     }
 

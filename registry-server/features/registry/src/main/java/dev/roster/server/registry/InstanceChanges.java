@@ -107,6 +107,7 @@ final class InstanceChanges {
     private Txn transaction(List<Change> planned, Compare... guards) {
         List<Compare> compares = new ArrayList<>(List.of(guards));
         List<Operation> operations = new ArrayList<>();
+        boolean remembers = LastResort.isAvailable(store);
         for (Change change : planned) {
             Key key = RegistryKeys.of(change.before());
             RegisteredInstance after = change.after();
@@ -114,7 +115,11 @@ final class InstanceChanges {
             operations.add(after == null
                     ? new DeleteKeys(key).withoutPrevious()
                     : UpdateKey.keepingLease(key, InstanceRecord.write(after)).withoutPrevious());
+            if (after != null && remembers) {
+                RememberedOverride.update(change.before(), after).ifPresent(operations::add);
+            }
         }
+        operations.addAll(LastResort.offers(store, planned, clock.instant()));
         ReadView view = store.view();
         List<KeyValue> removed = planned.stream().filter(change -> change.after() == null)
                 .flatMap(change -> view.find(RegistryKeys.of(change.before())).stream()).toList();

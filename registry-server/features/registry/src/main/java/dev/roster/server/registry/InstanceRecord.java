@@ -3,6 +3,7 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
+import dev.roster.server.registry.RegisteredInstance.Fallback;
 import dev.roster.server.registry.instance.Endpoint;
 import dev.roster.server.registry.instance.InstanceStatus;
 import dev.roster.server.registry.instance.Traits;
@@ -29,23 +30,27 @@ import org.jspecify.annotations.Nullable;
  *   <li>all fields except healthySince (read as statusSince), stability, and TLS or gRPC checks; a persistent instance
  *       has no TTL;
  *   <li>as 2, followed by healthySince, the damped flag and the times of health changes;
- *   <li>as 3, with the origin after the checks, which may have a method and headers.
+ *   <li>as 3, with the origin after the checks, which may have a method and headers;
+ *   <li>as 4, followed by whether the drain is remembered, the fallback state and the failing indicators. Only an
+ *       instance that has one of these is written in it, which needs a finalized upgrade.
  * </ol>
  */
 public final class InstanceRecord {
-    private static final int VERSION = 4;
+    private static final int PLAIN = 4;
+    private static final int VERSION = 5;
 
     private InstanceRecord() {}
 
     /** Writes all but the key and the revision, which the store knows. */
     static Value write(RegisteredInstance instance) {
-        if (instance.isUnhealthy()) {
+        if (instance.isHidden()) {
             return UnhealthyRecord.write(instance);
         }
         Registration registration = instance.registration();
         Endpoint endpoint = registration.endpoint();
         Traits traits = registration.traits();
-        ValueWriter writer = new ValueWriter(VERSION)
+        boolean plain = instance.fallback().equals(Fallback.NONE) && !instance.interventions().remembered();
+        ValueWriter writer = new ValueWriter(plain ? PLAIN : VERSION)
                 .text(endpoint.host())
                 .number(endpoint.port())
                 .flag(endpoint.secure())
@@ -67,7 +72,22 @@ public final class InstanceRecord {
         Stability stability = instance.stability();
         writer.instant(instance.healthySince()).flag(stability.damped()).count(stability.changes().size());
         stability.changes().forEach(writer::instant);
+        if (!plain) {
+            writer.flag(instance.interventions().remembered()).flag(instance.fallback().lastResort())
+                    .optionalInstant(instance.fallback().silentSince());
+            UnhealthyRecord.write(writer, instance.failing());
+        }
         return writer.toValue();
+    }
+
+    /** Returns whether a record may be unhealthy, silent or under a remembered drain, without decoding it. */
+    static boolean isSpecial(KeyValue stored) {
+        return RegistryKeys.isUnhealthy(stored.key()) || stored.value().asBuffer().get() == VERSION;
+    }
+
+    /** Returns whether a record has failing indicators; cheap enough for each heartbeat. */
+    static boolean isUnhealthy(KeyValue stored) {
+        return RegistryKeys.isUnhealthy(stored.key()) || (isSpecial(stored) && read(stored).isUnhealthy());
     }
 
     public static RegisteredInstance read(KeyValue stored) {
@@ -110,9 +130,18 @@ public final class InstanceRecord {
         Instant registeredAt = reader.instant("registeredAt");
         Instant statusSince = reader.instant("statusSince");
         boolean isVersion2 = reader.version() == 2;
+        Instant healthySince = isVersion2 ? statusSince : reader.instant("healthySince");
+        Stability stability = isVersion2 ? Stability.STEADY : stability(reader);
+        boolean plain = reader.version() <= PLAIN;
+        if (!plain && reader.flag("remembered")) {
+            interventions = new OperatorOverrides(interventions.override(), interventions.maintenance(), true);
+        }
+        Fallback fallback = plain
+                ? Fallback.NONE
+                : new Fallback(reader.flag("lastResort"), reader.optionalInstant("silentSince"));
         RegisteredInstance instance = new RegisteredInstance(RegistryKeys.read(stored.key()), registration, checks,
-                interventions, registeredAt, statusSince, isVersion2 ? statusSince : reader.instant("healthySince"),
-                isVersion2 ? Stability.STEADY : stability(reader), stored.modified().value());
+                interventions, registeredAt, statusSince, healthySince, stability, stored.modified().value(),
+                plain ? List.of() : UnhealthyRecord.failing(reader), fallback);
         reader.end();
         return instance;
     }
@@ -188,7 +217,7 @@ public final class InstanceRecord {
         return new HostMaintenance(reader.text("host"), reader.text("reason"), reader.text("by"), reader.instant("at"));
     }
 
-    private static void write(ValueWriter writer, OperatorOverride override) {
+    static void write(ValueWriter writer, OperatorOverride override) {
         InstanceStatus status = override.status();
         writer.flag(status != null);
         if (status != null) {
@@ -202,7 +231,7 @@ public final class InstanceRecord {
         writer.textMap(override.metadata()).text(override.reason()).text(override.by()).instant(override.at());
     }
 
-    private static OperatorOverride override(ValueReader reader) {
+    static OperatorOverride override(ValueReader reader) {
         @Nullable
         InstanceStatus status = reader.flag("status") ? reader.choice("status", InstanceStatus.class) : null;
         @Nullable

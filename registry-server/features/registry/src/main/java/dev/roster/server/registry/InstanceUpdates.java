@@ -3,9 +3,15 @@ package dev.roster.server.registry;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
 import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -41,10 +47,24 @@ final class InstanceUpdates {
             attempts.add(new Update(before, after));
             return after.equals(before)
                     ? null
-                    : UpdateKey.keepingLease(RegistryKeys.of(instance), InstanceRecord.write(after));
+                    : LastResort.with(UpdateKey.keepingLease(RegistryKeys.of(instance), InstanceRecord.write(after)),
+                            store, new OperatorActions.Change(before, after), after.statusSince());
         });
         Update last = attempts.getLast();
         Revision revision = changed.revision();
         return revision == null ? last : new Update(last.before, last.after.at(revision.value()));
+    }
+
+    /** Returns the write that replaces an unchanged record, under the key where the instance now belongs. */
+    static Txn replacement(KeyValue stored, RegisteredInstance instance) {
+        Key key = RegistryKeys.of(instance);
+        Compare unchanged = Compare.unchanged(stored.key(), stored);
+        PutKey put = new PutKey(key, InstanceRecord.write(instance), stored.lease()).withoutPrevious();
+        if (key.equals(stored.key())) {
+            return Txn.when(List.of(unchanged), put);
+        }
+        // Where an instance and an unhealthy record exist, the instance counts.
+        return Txn.when(instance.isHidden() ? List.of(unchanged) : List.of(unchanged, Compare.absent(key)), put,
+                new DeleteKeys(stored.key()).withoutPrevious());
     }
 }

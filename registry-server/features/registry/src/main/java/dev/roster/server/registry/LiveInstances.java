@@ -88,16 +88,42 @@ public final class LiveInstances {
         if (isSuperseded(stored)) {
             return List.of(new Operation.DeleteKeys(stored.key()));
         }
-        return failing(stored.key()).filter(_ -> stored.lease().isNone()).stream()
-                .<Operation>mapMulti((now, operations) -> {
-                    RegisteredInstance then = InstanceRecord.read(stored);
-                    // The present state is the older one if it came from an earlier backup.
-                    if (!now.statusSince().isBefore(then.statusSince())
-                            && now.registration().endpoint().equals(then.registration().endpoint())) {
-                        operations.accept(
-                                new Operation.PutKey(stored.key(), InstanceRecord.write(then.withHealthOf(now))));
-                    }
-                }).toList();
+        if (!isInstance(stored.key())) {
+            return List.of();
+        }
+        RegisteredInstance then = InstanceRecord.read(stored);
+        RegisteredInstance restored = withPresentOverride(failing(stored.key())
+                // The present state is the older one if it came from an earlier backup.
+                .filter(later -> stored.lease().isNone() && !later.statusSince().isBefore(then.statusSince())
+                        && later.registration().endpoint().equals(then.registration().endpoint()))
+                .map(then::withHealthOf).orElse(then));
+        return restored.equals(then)
+                ? List.of()
+                : List.of(new Operation.PutKey(stored.key(), InstanceRecord.write(restored), stored.lease()));
+    }
+
+    /** What operators have set or lifted since the backup stays so, for the same instance. */
+    private RegisteredInstance withPresentOverride(RegisteredInstance instance) {
+        return RegistryView.withUnhealthy(present).findInstance(instance.key())
+                .filter(later -> later.registration().endpoint().equals(instance.registration().endpoint()))
+                .filter(later -> !decidedAt(later).isBefore(overriddenAt(instance)))
+                .map(RegisteredInstance::interventions)
+                .or(() -> present.find(RegistryKeys.override(instance.key())).map(RememberedOverride::read)
+                        .filter(one -> one.isFor(instance.registration())
+                                && !one.override().at().isBefore(overriddenAt(instance)))
+                        .map(one -> new OperatorOverrides(one.override(), null, true)))
+                .map(later -> instance.with(later.during(instance.interventions().maintenance()), now))
+                .orElse(instance);
+    }
+
+    /** The present state is the older one if it came from an earlier backup. A lifted drain shows in the status. */
+    private static Instant decidedAt(RegisteredInstance instance) {
+        return instance.interventions().override() == null ? instance.statusSince() : overriddenAt(instance);
+    }
+
+    private static Instant overriddenAt(RegisteredInstance instance) {
+        var override = instance.interventions().override();
+        return override == null ? Instant.MIN : override.at();
     }
 
     /** Returns whether a key of the backup is an instance to leave out. On a shared lease that lives on, it would never expire. */

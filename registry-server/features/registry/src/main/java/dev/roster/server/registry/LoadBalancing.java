@@ -66,7 +66,7 @@ public final class LoadBalancing {
             FreeText.checkName("zone", zone);
         }
         ReadView view = store.view();
-        RegisteredService service = new RegistryView(view).service(key);
+        RegisteredService service = new RegistryView(view).service(key).forCallers();
         if (!service.exists()) {
             throw new ServiceNotFoundException(key);
         }

@@ -5,12 +5,17 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
 import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.CommandResult.TxnResult;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -60,17 +65,39 @@ public final class OperatorActions {
     }
 
     /**
-     * Applies an action to one instance.
+     * Applies an action to one instance. A release also lifts what is remembered for an instance that has gone.
      *
-     * @return at most one change; none if the action has no effect
-     * @throws InstanceNotFoundException if it is not registered
+     * @return at most one change; none if the action has no effect on a registered instance
+     * @throws InstanceNotFoundException if it is not registered, and there is nothing to lift
      */
     public Changes apply(Caller caller, InstanceKey instance, InstanceAction action) {
         caller.require(Role.EDITOR, instance.service().place());
-        ReadView view = Outcome.await(store.linearizableView());
-        RegisteredInstance present = RegistryView.withUnhealthy(view).findInstance(instance)
-                .orElseThrow(() -> new InstanceNotFoundException(instance));
-        return changes.apply(view.revision().value(), List.of(present), InstanceFilter.EVERY, action);
+        return OptimisticChange.byThePresent(store, view -> tryToApply(view, instance, action))
+                .orElseThrow(() -> new RegistrationContendedException(instance));
+    }
+
+    private Optional<Changes> tryToApply(ReadView view, InstanceKey instance, InstanceAction action) {
+        RegisteredInstance present = RegistryView.withUnhealthy(view).findInstance(instance).orElse(null);
+        KeyValue remembered = view.find(RegistryKeys.override(instance)).orElse(null);
+        if (action instanceof InstanceAction.Release release && remembered != null
+                && (present == null || present.interventions().override() == null)) {
+            TxnResult result = Outcome.await(store.commit(Txn.when(RememberedOverride.unchanged(view, instance),
+                    RememberedOverride.read(remembered).released(release))));
+            return Optional.of(new Changes(result.revision().value(), List.of())).filter(_ -> result.succeeded());
+        }
+        if (present == null) {
+            throw new InstanceNotFoundException(instance);
+        }
+        Changes done = changes.apply(view.revision().value(), List.of(present), InstanceFilter.EVERY, action);
+        // The instance may have left meanwhile.
+        return done.changes().isEmpty() && !changes.plan(List.of(present), action).isEmpty()
+                && action instanceof InstanceAction.Release ? Optional.empty() : Optional.of(done);
+    }
+
+    /** Lists the drains and weights of a service by id, also of instances that have gone. Reads the local replica. */
+    public List<RememberedOverride> remembered(Caller caller, ServiceKey service) {
+        caller.require(Role.READER, service.place());
+        return RememberedOverride.list(store.view(), service);
     }
 
     /**

@@ -14,19 +14,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param override the override, null if none
  * @param maintenance set while its host is in maintenance, otherwise null
+ * @param remembered whether the override takes the instance out, and was set for an earlier registration or process
  */
-public record OperatorOverrides(@Nullable OperatorOverride override, @Nullable HostMaintenance maintenance) {
+public record OperatorOverrides(@Nullable OperatorOverride override, @Nullable HostMaintenance maintenance,
+        boolean remembered) {
 
     public static final OperatorOverrides NONE = new OperatorOverrides(null, null);
 
+    public OperatorOverrides {
+        remembered = remembered && override != null && override.isDrain();
+    }
+
+    /** Creates overrides that an operator has set for the present registration. */
+    public OperatorOverrides(@Nullable OperatorOverride override, @Nullable HostMaintenance maintenance) {
+        this(override, maintenance, false);
+    }
+
     /** Returns a copy with maintenance of the host, null for none. */
     OperatorOverrides during(@Nullable HostMaintenance other) {
-        return new OperatorOverrides(override, other);
+        return new OperatorOverrides(override, other, remembered);
     }
 
     /**
-     * Values that take precedence over the registration and its checks. They survive re-registration and are removed
-     * with the instance.
+     * Values that take precedence over the registration and its checks. They survive re-registration, and a drain or
+     * weight is {@linkplain RememberedOverride remembered} beyond the end of the instance.
      *
      * @param status the forced status, null for no override
      * @param weight the forced weight, null for no override
@@ -58,6 +69,20 @@ public record OperatorOverrides(@Nullable OperatorOverride override, @Nullable H
             metadata = Map.copyOf(metadata);
             FreeText.checkText("reason", reason, MAX_REASON_CHARACTERS);
         }
+
+        /** Returns whether it takes its instance out of traffic, by whichever status. */
+        boolean isDrain() {
+            return status != null && !status.isHealthy();
+        }
+
+        /** Returns a copy with other values; null if that would override nothing. */
+        @Nullable
+        OperatorOverride with(@Nullable InstanceStatus otherStatus, @Nullable Double otherWeight,
+                Map<String, String> otherMetadata) {
+            return otherStatus == null && otherWeight == null && otherMetadata.isEmpty()
+                    ? null
+                    : new OperatorOverride(otherStatus, otherWeight, otherMetadata, reason, by, at);
+        }
     }
 
     /**
@@ -72,10 +97,14 @@ public record OperatorOverrides(@Nullable OperatorOverride override, @Nullable H
 
         /** Rejects out-of-range values with {@link InvalidArgumentException}. */
         public HostMaintenance {
+            checkHost(host);
+            FreeText.checkText("reason", reason, OperatorOverride.MAX_REASON_CHARACTERS);
+        }
+
+        static void checkHost(String host) {
             if (!HostName.isValid(host)) {
                 throw new InvalidArgumentException("host", host, "an IP address or DNS name of 1 to 253 characters");
             }
-            FreeText.checkText("reason", reason, OperatorOverride.MAX_REASON_CHARACTERS);
         }
     }
 }

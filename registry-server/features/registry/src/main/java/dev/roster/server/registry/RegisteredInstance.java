@@ -31,10 +31,11 @@ import org.jspecify.annotations.Nullable;
  * @param stability its recent health changes
  * @param revision store revision of the last change of anything here
  * @param failing empty unless this is an {@linkplain #isUnhealthy unhealthy record}
+ * @param fallback what decides whether it is offered when its service has no better instance
  */
 public record RegisteredInstance(InstanceKey key, Registration registration, List<CheckState> checks,
         OperatorOverrides interventions, Instant registeredAt, Instant statusSince, Instant healthySince,
-        Stability stability, long revision, List<FailingIndicator> failing) {
+        Stability stability, long revision, List<FailingIndicator> failing, Fallback fallback) {
 
     public RegisteredInstance {
         checks = List.copyOf(checks);
@@ -46,23 +47,82 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
             OperatorOverrides interventions, Instant registeredAt, Instant statusSince, Instant healthySince,
             Stability stability, long revision) {
         this(key, registration, checks, interventions, registeredAt, statusSince, healthySince, stability, revision,
-                List.of());
+                List.of(), Fallback.NONE);
     }
 
-    /** Returns whether it has reported failing indicators, and is therefore stored where no lookup finds it. */
+    /**
+     * The state of the {@link LastResort} rule for an instance.
+     *
+     * @param lastResort whether callers get it only because its service has no better instance
+     * @param silentSince since when self-preservation keeps it without heartbeats; null if it does not
+     */
+    public record Fallback(boolean lastResort, @Nullable Instant silentSince) {
+
+        static final Fallback NONE = new Fallback(false, null);
+    }
+
+    /** Returns whether it has reported failing indicators, or is suspected. Its status is then never healthy. */
     public boolean isUnhealthy() {
         return !failing.isEmpty();
     }
 
-    /** Returns whether it is unhealthy only because it {@linkplain SuspectedInstances seems to have crashed}. */
+    /** Returns whether it {@linkplain SuspectedInstances seems to have crashed}. */
     public boolean isSuspected() {
-        return failing.size() == 1 && failing.getFirst().name().equals(SuspectedInstances.CONNECTION.name());
+        return isUnhealthy() && SuspectedInstances.isSuspicion(failing.getFirst().name());
+    }
+
+    /** Returns whether it is stored where no lookup finds it. */
+    boolean isHidden() {
+        return isUnhealthy() && !fallback.lastResort();
+    }
+
+    /** Returns whether its heartbeats have stopped, and only self-preservation keeps it. */
+    public boolean isSilent() {
+        return fallback.silentSince() != null;
+    }
+
+    /** Returns whether callers get it only because its service has no better instance. */
+    public boolean isLastResort() {
+        return fallback.lastResort() && forCallers().status().isHealthy();
+    }
+
+    /** Returns whether it takes traffic in spite of a remembered drain, as the last healthy instance. */
+    public boolean isDrainSuspended() {
+        return interventions.remembered() && interventions.maintenance() == null && fallback.lastResort()
+                && undecided().status().isHealthy();
+    }
+
+    /**
+     * Returns it as lookups show it. Clients of all protocols and releases call an instance that warns, so an
+     * unhealthy one that is offered gets that status. Never store the result.
+     */
+    public RegisteredInstance forCallers() {
+        return isUnhealthy() && fallback.lastResort() && isDownByItself()
+                ? new RegisteredInstance(key, registration.withStatus(InstanceStatus.WARNING), checks, interventions,
+                        registeredAt, statusSince, healthySince, Stability.STEADY, revision, List.of(), fallback)
+                : this;
+    }
+
+    /** Returns whether it is down by its own report, and neither leaving nor taken out by an operator. */
+    boolean isDownByItself() {
+        return verdict().equals(new Verdict(InstanceStatus.DOWN, StatusSource.REGISTERED));
     }
 
     /** Returns a copy with other failing indicators. */
     RegisteredInstance failing(List<FailingIndicator> other) {
         return new RegisteredInstance(key, registration, checks, interventions, registeredAt, statusSince, healthySince,
-                stability, revision, other);
+                stability, revision, other, fallback);
+    }
+
+    /** Returns a copy with another fallback state. That does not start a slow start again. */
+    RegisteredInstance with(Fallback other, Instant now) {
+        return dated(new RegisteredInstance(key, registration, checks, interventions, registeredAt, now, healthySince,
+                stability, revision, failing, other));
+    }
+
+    /** Returns a copy that is or is not offered as the last resort. */
+    RegisteredInstance asLastResort(boolean offered, Instant now) {
+        return offered == fallback.lastResort() ? this : with(new Fallback(offered, fallback.silentSince()), now);
     }
 
     /** Returns a newly registered instance, with its checks in their initial state. */
@@ -127,31 +187,34 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         OperatorOverride shown = own == null
                 ? new OperatorOverride(null, weight, Map.of(), "", "(routing)", registeredAt)
                 : new OperatorOverride(own.status(), weight, own.metadata(), own.reason(), own.by(), own.at());
-        return with(new OperatorOverrides(shown, interventions.maintenance()), statusSince);
+        return with(new OperatorOverrides(shown, interventions.maintenance(), interventions.remembered()), statusSince);
     }
 
     /** Applies a re-registration. Unchanged checks keep their results, so a restart does not cause flapping. */
     RegisteredInstance registeredAgain(Registration again, Instant now, FlapRules rules) {
-        return registered(again, now, now, rules);
+        return registered(again, now, new Fallback(fallback.lastResort() && !isSilent(), null), now, rules);
     }
 
     /** Returns a copy with an amended registration. */
     RegisteredInstance amended(Registration other, Instant now, FlapRules rules) {
-        return registered(other, registeredAt, now, rules);
+        return registered(other, registeredAt, fallback, now, rules);
     }
 
-    private RegisteredInstance registered(Registration again, Instant since, Instant now, FlapRules rules) {
+    private RegisteredInstance registered(Registration again, Instant since, Fallback next, Instant now,
+            FlapRules rules) {
         List<CheckState> kept = again.checks().stream()
                 .map(check -> stateOf(check).orElseGet(() -> CheckState.initial(check, now))).toList();
         return counted(
-                new RegisteredInstance(key, again, kept, interventions, since, now, now, stability, revision), now,
+                new RegisteredInstance(key, again, kept, interventions, since, now, now, stability, revision, failing,
+                        next),
+                now,
                 rules);
     }
 
     /** Returns a copy with another self-reported status. */
     RegisteredInstance saying(InstanceStatus status, Instant now, FlapRules rules) {
         return counted(new RegisteredInstance(key, registration.withStatus(status), checks, interventions, registeredAt,
-                now, now, stability, revision), now, rules);
+                now, now, stability, revision, failing, fallback), now, rules);
     }
 
     /** Returns a copy with another result of a check. */
@@ -159,7 +222,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         List<CheckState> changed = checks.stream()
                 .map(state -> state.check().id().equals(id) ? change.apply(state) : state).toList();
         return counted(new RegisteredInstance(key, registration, changed, interventions, registeredAt, now, now,
-                stability, revision), now, rules);
+                stability, revision, failing, fallback), now, rules);
     }
 
     /** Returns a copy with the self-reported status of a later record, and its results of the same checks. */
@@ -177,7 +240,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
     RegisteredInstance with(OperatorOverrides other, Instant now) {
         return dated(
                 new RegisteredInstance(key, registration, checks, other, registeredAt, now, now, stability, revision,
-                        failing));
+                        failing, fallback));
     }
 
     /** Returns whether it was flapping and has been stable long enough to return. */
@@ -191,14 +254,14 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
     }
 
     private RegisteredInstance with(Stability other, Instant now) {
-        return new RegisteredInstance(key, registration, checks, interventions, registeredAt, now, now, other,
-                revision);
+        return new RegisteredInstance(key, registration, checks, interventions, registeredAt, now, now, other, revision,
+                failing, fallback);
     }
 
     /** Returns a copy with another revision. */
     RegisteredInstance at(long atRevision) {
         return new RegisteredInstance(key, registration, checks, interventions, registeredAt, statusSince, healthySince,
-                stability, atRevision, failing);
+                stability, atRevision, failing, fallback);
     }
 
     /** Counts a health change for flap detection, unless the host is in maintenance. */
@@ -216,24 +279,38 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         boolean becameHealthy = changed.status().isHealthy() && !status().isHealthy();
         return new RegisteredInstance(key, changed.registration, changed.checks, changed.interventions,
                 changed.registeredAt, same ? statusSince : changed.statusSince,
-                becameHealthy ? changed.healthySince : healthySince, changed.stability, revision, changed.failing);
+                becameHealthy ? changed.healthySince : healthySince, changed.stability, revision, changed.failing,
+                changed.fallback);
     }
 
     private record Verdict(InstanceStatus status, StatusSource source) {}
 
+    /** A silent instance is down, unless its service has none that is known to be alive. */
+    private Verdict verdict() {
+        Verdict verdict = ifAlive();
+        return isSilent() && !fallback.lastResort() && verdict.status().isHealthy()
+                ? new Verdict(InstanceStatus.DOWN, StatusSource.CHECKED)
+                : verdict;
+    }
+
     /**
      * Precedence: maintenance, operator override, flapping, then the instance's own status and checks. No override
-     * makes an unhealthy record healthy, since it gets no traffic anyway.
+     * makes an unhealthy record healthy.
      */
-    private Verdict verdict() {
+    private Verdict ifAlive() {
         if (interventions.maintenance() != null) {
             return new Verdict(InstanceStatus.OUT_OF_SERVICE, StatusSource.MAINTENANCE);
         }
         OperatorOverride override = interventions.override();
         InstanceStatus decided = override == null ? null : override.status();
-        if (decided != null && !(decided.isHealthy() && isUnhealthy())) {
+        if (decided != null && !(decided.isHealthy() && isUnhealthy()) && !isDrainSuspended()) {
             return new Verdict(decided, StatusSource.OVERRIDDEN);
         }
+        return undecided();
+    }
+
+    /** The verdict without the decisions of operators. */
+    private Verdict undecided() {
         Verdict own = own();
         return stability.damped() && own.status().isHealthy()
                 ? new Verdict(InstanceStatus.DOWN, StatusSource.FLAPPING)
@@ -242,7 +319,9 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
 
     /** A self-reported unhealthy status wins; otherwise the worst check decides. */
     private Verdict own() {
-        InstanceStatus said = registration.status();
+        InstanceStatus said = isUnhealthy() && registration.status().isHealthy()
+                ? InstanceStatus.DOWN
+                : registration.status();
         if (!said.isHealthy()) {
             return new Verdict(said, StatusSource.REGISTERED);
         }

@@ -24,6 +24,12 @@ public record RegisteredService(ServiceKey key, long revision, @Nullable Defined
         return defined != null || !instances.isEmpty();
     }
 
+    /** Returns it as {@linkplain RegisteredInstance#forCallers lookups show it}. */
+    public RegisteredService forCallers() {
+        return new RegisteredService(key, revision, defined,
+                instances.stream().map(RegisteredInstance::forCallers).toList());
+    }
+
     /** Returns the state of the protection threshold. */
     public Protection protection() {
         return Protection.of(definition(), instances);
@@ -57,4 +63,5 @@ public record RegisteredService(ServiceKey key, long revision, @Nullable Defined
      */
     public record DefinedService(ServiceKey key, ServiceDefinition definition, String definedBy, Instant definedAt,
             long revision) {}
+
 }

@@ -74,7 +74,13 @@ public final class RegistryChanges {
      * @param key which one
      * @param instance as it is after the change, null if it is gone
      */
-    public record InstanceEvent(InstanceKey key, @Nullable RegisteredInstance instance) {}
+    public record InstanceEvent(InstanceKey key, @Nullable RegisteredInstance instance) {
+
+        /** Returns it as {@linkplain RegisteredInstance#forCallers lookups show it}. */
+        public InstanceEvent forCallers() {
+            return instance == null ? this : new InstanceEvent(key, instance.forCallers());
+        }
+    }
 
     /**
      * A change of the definition of a service.

@@ -20,6 +20,7 @@ public final class RegistryKeys {
     private static final String UNHEALTHY = "registry-unhealthy/";
     private static final String DETAILS = "registry-details/";
     private static final String DEFERRED = "registry-deferred/";
+    private static final String OVERRIDES = "registry-overrides/";
     private static final String KNOWN = ApplicationItems.KNOWN_SERVICES;
     private static final String LEASES = "registry-leases/";
     private static final char BEFORE_ID = '!';
@@ -34,7 +35,7 @@ public final class RegistryKeys {
 
     /** Returns the key under which an instance is stored. */
     static Key of(RegisteredInstance instance) {
-        return instance.isUnhealthy() ? unhealthy(instance.key()) : of(instance.key());
+        return instance.isHidden() ? unhealthy(instance.key()) : of(instance.key());
     }
 
     /** Returns the key of an instance's unhealthy record. */
@@ -61,6 +62,19 @@ public final class RegistryKeys {
     /** Returns the key of what an instance reports about itself. */
     static Key details(InstanceKey instance) {
         return Key.of(service(DETAILS, instance.service()) + instance.id());
+    }
+
+    /** Returns the key of an instance's remembered drain or weight. */
+    static Key override(InstanceKey instance) {
+        return Key.of(service(OVERRIDES, instance.service()) + instance.id());
+    }
+
+    static KeyRange overrides(ServiceKey service) {
+        return KeyRange.prefix(service(OVERRIDES, service));
+    }
+
+    static KeyRange overrides() {
+        return KeyRange.prefix(OVERRIDES);
     }
 
     /** Returns the key that marks a lease as shared. */
@@ -115,6 +129,11 @@ public final class RegistryKeys {
     /** Returns the key that is there while a host is in maintenance. */
     static Key ofHost(NamespaceName namespace, String host) {
         return Key.of(HOSTS + namespace + '/' + host);
+    }
+
+    static NamespaceName namespaceOfHost(Key key) {
+        String text = key.utf8();
+        return new NamespaceName(text.substring(HOSTS.length(), text.indexOf('/', HOSTS.length())));
     }
 
     /** Returns the range of the hosts of a namespace that are in maintenance. */

@@ -220,7 +220,7 @@ public final class RegistryView {
     }
 
     private ServicePage.Entry entry(ServiceKey key) {
-        RegisteredService service = service(key);
+        RegisteredService service = service(key).forCallers();
         int healthy = (int) service.instances().stream().filter(instance -> instance.status().isHealthy()).count();
         return new ServicePage.Entry(key, service.instances().size(), healthy, service.definition(),
                 service.protection(), OriginalNames.of(service));

@@ -103,7 +103,7 @@ public final class ServiceCatalog {
         this.store = store;
         this.clock = clock;
         this.leases = new InstanceLeases(store, clock, random);
-        this.heartbeats = new Heartbeats(store, leases, RegistryKeys::of);
+        this.heartbeats = new Heartbeats(store, leases, false);
         this.updates = new InstanceUpdates(store);
         this.suspected = new SuspectedInstances(store, clock);
     }
@@ -231,15 +231,16 @@ public final class ServiceCatalog {
         KeyValue present = view.find(RegistryKeys.of(instance)).orElse(null);
         Compare room = present == null ? limits.checkInstance(instance.service(), view).orElse(null) : null;
         Seen seen = seen(view, instance, registration, present, view.find(hostOf(instance, registration)).orElse(null));
-        return new Seen(seen.instance, seen.host, seen.unhealthy, seen.remember, room);
+        return new Seen(seen.instance, seen.host, seen.unhealthy, seen.override, seen.remember, room);
     }
 
     /** Only a new instance can replace an unhealthy record, or be the first of its service. */
     private Seen seen(ReadView view, InstanceKey instance, Registration registration, @Nullable KeyValue present,
             @Nullable KeyValue host) {
+        KeyValue override = view.find(RegistryKeys.override(instance)).orElse(null);
         return present != null
-                ? new Seen(present, host, null, null, null)
-                : new Seen(null, host, view.find(RegistryKeys.unhealthy(instance)).orElse(null),
+                ? new Seen(present, host, null, override, null, null)
+                : new Seen(null, host, view.find(RegistryKeys.unhealthy(instance)).orElse(null), override,
                         limits.remember(instance.service(), registration, view).orElse(null), null);
     }
 
@@ -291,9 +292,9 @@ public final class ServiceCatalog {
         Key unhealthy = RegistryKeys.unhealthy(instance);
         GuardedWrite.Changed removed;
         try {
-            removed = GuardedWrite.remove(store, instance, key, _ -> store.view().find(unhealthy).isEmpty()
-                    ? new DeleteKeys(key)
-                    : Txn.of(new DeleteKeys(key), new DeleteKeys(unhealthy)));
+            removed = GuardedWrite.remove(store, instance, key, seen -> store.view().find(unhealthy).isEmpty()
+                    ? removal(seen)
+                    : Txn.of(removal(seen), new DeleteKeys(unhealthy)));
         } catch (InstanceNotFoundException e) {
             // The first attempt has waited for the replica, so it is current.
             if (store.view().find(unhealthy).isEmpty()) {
@@ -313,12 +314,18 @@ public final class ServiceCatalog {
         caller.require(Role.APPLICATION, instance.service().place());
         try {
             GuardedWrite.remove(store, instance, RegistryKeys.of(instance),
-                    seen -> condition.test(InstanceRecord.read(seen))
-                            ? new DeleteKeys(RegistryKeys.of(instance))
-                            : null);
+                    seen -> condition.test(InstanceRecord.read(seen)) ? removal(seen) : null);
         } catch (InstanceNotFoundException e) {
             log.debug("Instance {} is gone already", instance);
         }
+    }
+
+    private Operation removal(KeyValue stored) {
+        Operation deletion = new DeleteKeys(stored.key());
+        return LastResort.hasReserve(store.view(), RegistryKeys.service(stored.key()))
+                ? LastResort.with(deletion, store, new OperatorActions.Change(InstanceRecord.read(stored), null),
+                        clock.instant())
+                : deletion;
     }
 
     /** Returns an instance, if it is registered. */
@@ -377,7 +384,7 @@ public final class ServiceCatalog {
 
     /** The stored keys that a registration depends on, and the write that remembers a new service. */
     private record Seen(@Nullable KeyValue instance, @Nullable KeyValue host, @Nullable KeyValue unhealthy,
-            @Nullable Operation remember, @Nullable Compare room) {}
+            @Nullable KeyValue override, @Nullable Operation remember, @Nullable Compare room) {}
 
     /** The result of one attempt: the registration, or the conflicting state. */
     private record Attempt(@Nullable Registered registered, Seen present) {}
@@ -388,7 +395,8 @@ public final class ServiceCatalog {
         RegisteredInstance instance = registered(which, seen, registration);
         Value value = InstanceRecord.write(instance);
         InstanceLeases.Choice lease = leases.choose(seen.instance(), registration.ttl(), shared);
-        Txn txn = transaction(new PutKey(key, value, lease.id()), hostOf(which, registration), seen, removed);
+        Txn txn = transaction(new PutKey(key, value, lease.id()), hostOf(which, registration),
+                RegistryKeys.override(which), seen, removed);
         KeyValue replaced = seen.instance() == null ? seen.unhealthy() : seen.instance();
         List<KeyValue> left = new ArrayList<>(replaced == null ? List.of() : List.of(replaced));
         if (removed != null) {
@@ -402,6 +410,7 @@ public final class ServiceCatalog {
             return new Attempt(null, look(Outcome.await(store.linearizableView()), which, registration));
         }
         if (!result.succeeded()) {
+            // The replica has applied the failed transaction, so it shows the other keys at least as that saw them.
             ReadView view = seen.unhealthy() == null ? store.view() : Outcome.await(store.linearizableView());
             return new Attempt(null,
                     seen(view, which, registration, GuardedWrite.present(result, 0), GuardedWrite.present(result, 1)));
@@ -411,10 +420,11 @@ public final class ServiceCatalog {
     }
 
     /** Writes if the keys are as seen, and otherwise reads those of the instance and its host. */
-    private static Txn transaction(PutKey write, Key host, Seen seen, @Nullable Key removed) {
+    private static Txn transaction(PutKey write, Key host, Key override, Seen seen, @Nullable Key removed) {
         List<Compare> compares = new ArrayList<>(3);
         compares.add(Compare.unchanged(write.key(), seen.instance()));
         compares.add(Compare.unchanged(host, seen.host()));
+        compares.add(Compare.unchanged(override, seen.override()));
         List<Operation> changes = new ArrayList<>(4);
         changes.add(write);
         if (removed != null) {
@@ -436,14 +446,13 @@ public final class ServiceCatalog {
 
     private RegisteredInstance registered(InstanceKey key, Seen seen, Registration registration) {
         Instant now = clock.instant();
-        KeyValue before = seen.instance();
+        KeyValue stored = seen.instance() == null ? seen.unhealthy() : seen.instance();
         KeyValue host = seen.host();
-        RegisteredInstance instance = before == null
+        RegisteredInstance before = stored == null ? null : InstanceRecord.read(stored);
+        RegisteredInstance instance = before == null || before.isUnhealthy()
                 ? RegisteredInstance.of(key, registration, now)
-                : InstanceRecord.read(before).registeredAgain(registration, now,
-                        new RegistryView(store.view()).flapRules(key.service()));
-        KeyValue unhealthy = seen.unhealthy();
-        OperatorOverrides overrides = (unhealthy == null ? instance : InstanceRecord.read(unhealthy)).interventions();
+                : before.registeredAgain(registration, now, new RegistryView(store.view()).flapRules(key.service()));
+        OperatorOverrides overrides = RememberedOverride.inherited(registration, before, seen.override());
         return instance.with(overrides.during(host == null ? null : HostRecord.read(host)), now);
     }
 

@@ -8,8 +8,7 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Operation.DeleteKeys;
-import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -18,12 +17,12 @@ import dev.roster.server.store.Txn;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SuspectedInstances {
 
-    /** The only failing indicator of a suspected instance. Its name is stored, and marks the record. */
+    /** The first failing indicator of a suspected instance. Its name is stored, and marks the record. */
     static final FailingIndicator CONNECTION = new FailingIndicator("roster-connection",
             "Its connection to Roster closed and it has not reconnected, so it has probably crashed");
 
@@ -51,7 +50,11 @@ public final class SuspectedInstances {
 
     /** Returns whether the local replica has the instance, suspected or not. */
     public boolean isRegistered(InstanceKey instance) {
-        return store.view().find(RegistryKeys.of(instance)).isPresent() || isSuspected(instance);
+        return find(store.view(), instance).isPresent();
+    }
+
+    private static Optional<KeyValue> find(ReadView view, InstanceKey instance) {
+        return view.find(RegistryKeys.of(instance)).or(() -> view.find(RegistryKeys.unhealthy(instance)));
     }
 
     /** Returns whether the local replica has the instance as suspected. */
@@ -79,13 +82,15 @@ public final class SuspectedInstances {
     }
 
     private Optional<Txn> suspicion(ReadView view, InstanceKey key, long seenAt, Instant since) {
-        KeyValue stored = view.find(RegistryKeys.of(key)).orElse(null);
+        KeyValue stored = find(view, key).orElse(null);
         if (stored == null || stored.modified().value() > seenAt || stored.lease().isNone()
                 || SharedLease.isShared(view, stored.lease())) {
             return Optional.empty();
         }
         RegisteredInstance instance = InstanceRecord.read(stored);
-        if (instance.registration().status() != InstanceStatus.UP || !instance.status().isHealthy()) {
+        // The end of a suspicion makes an instance that has no failing indicators up.
+        if (!LastResort.canServe(instance)
+                || (!instance.isUnhealthy() && instance.registration().status() != InstanceStatus.UP)) {
             return Optional.empty();
         }
         List<RegisteredInstance> all = RegistryView.withUnhealthy(view).service(key.service()).instances();
@@ -94,16 +99,18 @@ public final class SuspectedInstances {
         }
         // Both bounds hold against other members: one instance must stay, and no other may have been suspected since.
         Key stays = RegistryKeys.of(
-                all.stream().filter(one -> serves(one) && !one.key().equals(key)).findFirst().orElseThrow().key());
+                all.stream().filter(one -> serves(one) && !one.key().equals(key)).findFirst().orElseThrow());
         List<Compare> bounds = List.of(Compare.unchanged(stays, view.find(stays).orElseThrow()),
                 new Compare(RegistryKeys.unhealthy(key.service()), Compare.Field.MODIFIED, Compare.Relation.LESS,
                         view.revision().value() + 1, null));
-        return Optional.of(move(stored, asSuspected(instance, since), bounds));
+        RegisteredInstance suspected = asSuspected(instance, since);
+        return Optional.of(move(stored, suspected, bounds,
+                LastResort.offers(store, List.of(new OperatorActions.Change(instance, suspected)), clock.instant())));
     }
 
     /** Returns what an instance is like once it is suspected. */
     public static RegisteredInstance asSuspected(RegisteredInstance instance, Instant since) {
-        return with(instance, InstanceStatus.DOWN, List.of(CONNECTION), since);
+        return with(instance, Stream.concat(Stream.of(CONNECTION), instance.failing().stream()).toList(), since);
     }
 
     /** Returns whether the name of a failing check stands for a suspicion. */
@@ -145,7 +152,8 @@ public final class SuspectedInstances {
     }
 
     private static boolean serves(RegisteredInstance instance) {
-        return instance.status().isHealthy() && instance.weight() > 0 && !FailoverInstances.isStandIn(instance);
+        return (instance.status().isHealthy() || LastResort.canServe(instance)) && instance.weight() > 0
+                && !FailoverInstances.isStandIn(instance);
     }
 
     /** Offers an instance again if the local replica has it as suspected, and returns whether it did. */
@@ -156,12 +164,21 @@ public final class SuspectedInstances {
             if (stored == null || view.find(live).isPresent()) {
                 return Optional.of(false);
             }
-            Txn txn = move(stored, with(InstanceRecord.read(stored), InstanceStatus.UP, List.of(), clock.instant()),
-                    List.of(Compare.absent(live)));
+            RegisteredInstance suspected = InstanceRecord.read(stored);
+            Txn txn = move(stored, with(suspected, suspected.failing().stream().skip(1).toList(), clock.instant()),
+                    List.of(Compare.absent(live)), List.of());
             return Outcome.await(AuditContext.outside(() -> store.commit(txn))).succeeded()
                     ? Optional.of(true)
                     : Optional.empty();
         }).orElse(false);
+    }
+
+    /** Ends the suspicion of an instance that had reported failing indicators. It stays unhealthy. */
+    void restoreUnhealthy(InstanceKey instance) {
+        if (findSuspected(store.view(), instance).filter(one -> InstanceRecord.read(one).failing().size() > 1)
+                .isPresent()) {
+            restore(instance);
+        }
     }
 
     /** Restores an instance that a request did not find, and returns whether it is there now, by any member's doing. */
@@ -174,19 +191,16 @@ public final class SuspectedInstances {
     }
 
     /** A false suspicion neither counts as flapping nor starts a slow start again. */
-    private static RegisteredInstance with(RegisteredInstance instance, InstanceStatus status,
-            List<FailingIndicator> failing, Instant since) {
+    private static RegisteredInstance with(RegisteredInstance instance, List<FailingIndicator> failing, Instant since) {
+        InstanceStatus status = failing.isEmpty() ? InstanceStatus.UP : InstanceStatus.DOWN;
         return new RegisteredInstance(instance.key(), instance.registration().withStatus(status), instance.checks(),
                 instance.interventions(), instance.registeredAt(), since, instance.healthySince(), instance.stability(),
-                0, failing);
+                0).failing(failing);
     }
 
-    private static Txn move(KeyValue from, RegisteredInstance to, List<Compare> conditions) {
-        List<Compare> compares = new ArrayList<>(conditions);
-        compares.add(Compare.unchanged(from.key(), from));
-        return new Txn(compares,
-                List.of(new PutKey(RegistryKeys.of(to), InstanceRecord.write(to), from.lease()).withoutPrevious(),
-                        new DeleteKeys(from.key()).withoutPrevious()),
-                List.of());
+    private static Txn move(KeyValue from, RegisteredInstance to, List<Compare> conditions, List<Operation> offers) {
+        Txn move = InstanceUpdates.replacement(from, to);
+        return new Txn(Stream.concat(conditions.stream(), move.compares().stream()).toList(),
+                Stream.concat(move.then().stream(), offers.stream()).toList(), List.of());
     }
 }

@@ -20,6 +20,8 @@
  * {@linkplain dev.roster.server.registry.SuspectedInstances suspected} instance,
  * {@code registry-details/<namespace>/<service>!<id>} holds {@linkplain dev.roster.server.registry.SelfReports what
  * an instance reports about itself},
+ * {@code registry-overrides/<namespace>/<service>!<id>} a {@linkplain dev.roster.server.registry.RememberedOverride
+ * remembered drain or weight},
  * {@code registry-deferred/<namespace>/<service>!<id>} an {@linkplain dev.roster.server.registry.DeferredUpdates update
  * that waits for its instance}, and
  * {@code registry-known/<namespace>/<service>!} marks a {@linkplain dev.roster.server.registry.KnownServices service
@@ -37,7 +39,7 @@
  *
  * <h2>Unhealthy instances and instance reports</h2>
  *
- * <p>An unhealthy application drains and is stored under its own prefix. The status down would not do: released clients
+ * <p>An unhealthy application is stored under its own prefix, unless it is offered as the last resort. The status down would not do: released clients
  * apply protection thresholds themselves, and would call it.
  *
  * <p>A report has its own route and key, since metadata would send each change to every subscriber. In memory it would

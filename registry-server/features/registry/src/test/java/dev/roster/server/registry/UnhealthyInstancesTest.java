@@ -48,6 +48,8 @@ class UnhealthyInstancesTest {
     private static final InstanceKey B = new InstanceKey(ORDERS, new InstanceId("b"));
     private static final Duration TTL = Duration.ofSeconds(30);
     private static final Registration UP = new Registration("127.0.0.1", 80, false, TTL, null, Map.of());
+    /** Is not offered even as the only instance. */
+    private static final Registration STARTING = UP.withStatus(InstanceStatus.STARTING);
     private static final List<FailingIndicator> DB = List.of(new FailingIndicator("db", "refused"));
 
     private final LocalStore local = new LocalStore();
@@ -145,16 +147,26 @@ class UnhealthyInstancesTest {
     @Test
     void isBoundedEvenWhereItReplacesAnInstance() {
         InstanceKey third = new InstanceKey(ORDERS, new InstanceId("c"));
-        unhealthy.report(EDITOR, A, UP, DB);
-        unhealthy.report(EDITOR, B, UP, DB);
+        unhealthy.report(EDITOR, A, STARTING, DB);
+        unhealthy.report(EDITOR, B, STARTING, DB);
         local.pass(Duration.ofSeconds(3));
 
         assertThatThrownBy(() -> unhealthy.report(EDITOR, third, UP, DB))
                 .isInstanceOf(NamespaceFullException.class);
         catalog.register(EDITOR, third, UP);
         assertThatThrownBy(() -> fallIll(third)).isInstanceOf(NamespaceFullException.class);
-        unhealthy.report(EDITOR, A, UP, DB);
+        unhealthy.report(EDITOR, A, STARTING, DB);
         assertThat(local.store.view().count(RegistryKeys.unhealthy())).isEqualTo(2);
+    }
+
+    @Test
+    void isBoundedWhereItIsOffered() {
+        unhealthy.report(EDITOR, A, UP, DB);
+        unhealthy.report(EDITOR, B, UP, DB);
+        local.pass(Duration.ofSeconds(3));
+
+        assertThatThrownBy(() -> unhealthy.report(EDITOR, new InstanceKey(ORDERS, new InstanceId("c")), UP, DB))
+                .isInstanceOf(NamespaceFullException.class);
     }
 
     @Test
@@ -165,7 +177,7 @@ class UnhealthyInstancesTest {
             fallIll(A);
             catalog.register(EDITOR, A, UP);
             catalog.deregister(EDITOR, A);
-            unhealthy.report(EDITOR, B, UP, DB);
+            unhealthy.report(EDITOR, B, STARTING, DB);
             registerAsAnOlderMember(B);
             assertThat(survey.byName(SPACE).getFirst().instances()).isEqualTo(1);
             assertThat(concern()).isNull();
@@ -178,7 +190,8 @@ class UnhealthyInstancesTest {
                             + one.check() + one.detail())
                     .containsExactly("a REGISTERED UP null null", "a STATUS DRAINING null null",
                             "a STATUS DOWN UNHEALTHY db", "a STATUS UP null null", "a LEFT UP DEREGISTERED null",
-                            "b REGISTERED DOWN UNHEALTHY db", "b REGISTERED UP null null", "a REGISTERED UP null null",
+                            "b REGISTERED STARTING UNHEALTHY db", "b REGISTERED UP null null",
+                            "a REGISTERED UP null null",
                             "a LEFT UP EXPIRED null"));
         }
     }
@@ -224,6 +237,7 @@ class UnhealthyInstancesTest {
     void writesTheKeysAndBytesOfVersion1() {
         RegisteredInstance instance = RegisteredInstance.of(A, UP.withStatus(InstanceStatus.DOWN), Instant.EPOCH)
                 .failing(DB);
+        catalog.register(EDITOR, B, UP);
         unhealthy.report(EDITOR, A, UP, DB);
 
         assertThat(local.store.view().find(Key.of("registry-unhealthy/shop/orders!a"))).isPresent();

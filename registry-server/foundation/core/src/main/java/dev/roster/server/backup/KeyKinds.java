@@ -47,7 +47,7 @@ public final class KeyKinds {
         STAYS("audit/", "history/", "config/changeset-open/", "config/changeset-last/", "config/changeset-authors/",
                 "config/changeset-repair/", "config/draft/", "config/unreviewed/", "config/reviewed/", "canary-pauses/",
                 "canary-causes/", "coord/sessions/", "coord/locks/", "coord/elections/", "coord/semaphores/",
-                "coord/arrivals/",
+                "coord/arrivals/", "registry-overrides/",
                 "backups/"),
 
         /** It stays, unless the request asks for the backup's. */

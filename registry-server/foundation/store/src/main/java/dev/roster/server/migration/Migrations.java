@@ -27,11 +27,14 @@ public final class Migrations {
 
     private static final KeyRange ROLLOUT_POLICIES = KeyRange.prefix("config/rollout-policy/");
 
+    /** New in this release. The registry writes instances in their new format only once it may write these. */
+    private static final KeyRange REMEMBERED_OVERRIDES = KeyRange.prefix("registry-overrides/");
+
     private Migrations() {}
 
     /** Returns whether the previous release cannot read what this one writes to a key. */
     public static boolean hasNewFormat(Key key) {
-        return ALL.stream().anyMatch(migration -> migration.keys().contains(key));
+        return REMEMBERED_OVERRIDES.contains(key) || ALL.stream().anyMatch(migration -> migration.keys().contains(key));
     }
 
     /** Also knows the one record that keeps its old format unless it has a new field: a rollout policy with a data query. */

@@ -27,7 +27,7 @@ final class GivenInputs implements Inputs {
             Map<String, String> metadata) {
         return new Instance("default", service, id, host, 8080, false, Map.of(), null, status, StatusSource.REGISTERED,
                 Instant.EPOCH, false, 0, null, null, null, List.of(), weight, metadata, List.of(), null, null,
-                Instant.EPOCH, 1, null, null);
+                Instant.EPOCH, 1, null, null, null, null);
     }
 
     GivenInputs with(Instance instance) {

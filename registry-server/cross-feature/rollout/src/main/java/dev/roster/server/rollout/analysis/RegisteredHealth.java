@@ -54,6 +54,10 @@ public final class RegisteredHealth implements ClientHealth {
         if (instance.isSuspected()) {
             return seen.isAfter(instance.statusSince().plus(IN_FLIGHT)) ? State.WITHDRAWN : State.CRASHED;
         }
+        if (instance.isSilent() && !instance.isUnhealthy()) {
+            // The network may be at fault.
+            return State.WITHDRAWN;
+        }
         if (instance.isUnhealthy()
                 || (instance.status() == InstanceStatus.DOWN && !BY_OPERATOR.contains(instance.statusSource()))) {
             return State.UNHEALTHY;

@@ -103,6 +103,9 @@ final class LostInstances {
         if (override != null && instance.statusSource() == RegisteredInstance.StatusSource.OVERRIDDEN) {
             return Optional.of(new Loss(id, Cause.Kind.DRAIN, at, null, override.by()));
         }
+        if (status == InstanceStatus.DOWN && instance.isSilent() && !instance.isUnhealthy()) {
+            return Optional.of(new Loss(id, Cause.Kind.CRASH, at, null, null));
+        }
         if (status != InstanceStatus.DOWN || instance.isSuspected()) {
             return Optional
                     .of(new Loss(id, instance.isSuspected() ? Cause.Kind.CRASH : Cause.Kind.STOP, at, null, null));

@@ -80,8 +80,9 @@ public final class RoutingItems {
 
     /** Returns the instances that rules distribute requests among. */
     static List<RegisteredInstance> serving(RegisteredService service) {
-        Protection protection = service.protection();
-        return service.instances().stream().filter(one -> protection.lets(one.status()) && one.weight() > 0).toList();
+        RegisteredService offered = service.forCallers();
+        Protection protection = offered.protection();
+        return offered.instances().stream().filter(one -> protection.lets(one.status()) && one.weight() > 0).toList();
     }
 
     static Routes<RegisteredInstance> routes(RoutingRules rules, RegisteredService service) {

@@ -1,12 +1,16 @@
 package dev.roster.server.api.registry;
 
+import dev.roster.api.Page;
 import dev.roster.api.registry.BulkAction;
 import dev.roster.api.registry.BulkRequest;
 import dev.roster.api.registry.BulkResult;
 import dev.roster.api.registry.OverrideRequest;
+import dev.roster.api.registry.RememberedOverride;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
+import dev.roster.server.registry.InstanceAction.Release.Part;
 import dev.roster.server.registry.InstanceAction;
 import dev.roster.server.registry.InstanceFilter;
 import dev.roster.server.registry.OperatorActions;
@@ -21,6 +25,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import java.time.InstantSource;
@@ -32,11 +37,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Operator overrides and bulk actions on instances. */
@@ -46,8 +53,10 @@ final class OperatorController {
     private final OperatorActions actions;
     private final ChangeAudit audit;
     private final InstantSource clock;
+    private final ReadFence fence;
 
-    OperatorController(OperatorActions actions, ChangeAudit audit, InstantSource clock) {
+    OperatorController(OperatorActions actions, ChangeAudit audit, InstantSource clock, ReadFence fence) {
+        this.fence = fence;
         this.actions = actions;
         this.audit = audit;
         this.clock = clock;
@@ -66,9 +75,25 @@ final class OperatorController {
     @RequiresRole(Role.EDITOR)
     @Audited(value = "instance.release", priority = WritePriority.INCIDENT)
     ResponseEntity<BulkResult> release(Caller caller, @PathVariable String namespace, @PathVariable String service,
-            @PathVariable String id) {
+            @PathVariable String id, @RequestParam(required = false) @Nullable String only) {
+        Part part = switch (only) {
+            case null -> Part.ALL;
+            case "status" -> Part.STATUS;
+            case "weight" -> Part.WEIGHT;
+            default -> throw ProblemException.invalidArgument("only", only, "status or weight");
+        };
         return done(caller,
-                actions.apply(caller, InstanceKey.of(namespace, service, id), new InstanceAction.Release()));
+                actions.apply(caller, InstanceKey.of(namespace, service, id), new InstanceAction.Release(part)));
+    }
+
+    @GetMapping("/services/{service}/overrides")
+    @RequiresRole(Role.READER)
+    ResponseEntity<Page<RememberedOverride>> remembered(Caller caller, @PathVariable String namespace,
+            @PathVariable String service, ReadOptions options) {
+        ServiceKey key = new ServiceKey(new NamespaceName(namespace), new ServiceName(service));
+        long revision = fence.await(options.linearizable(), options.minRevision());
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(new Page<>(revision,
+                actions.remembered(caller, key).stream().map(RegistryRecords::remembered).toList(), null));
     }
 
     @PostMapping(path = "/instances/actions", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -143,9 +168,12 @@ final class OperatorController {
             case OVERRIDE -> new InstanceAction.Overrule(read(caller, override));
             case AMEND -> new InstanceAction.Amend(read(caller, override));
             case RELEASE -> new InstanceAction.Release();
+            case RELEASE_STATUS -> new InstanceAction.Release(Part.STATUS);
+            case RELEASE_WEIGHT -> new InstanceAction.Release(Part.WEIGHT);
             case REMOVE -> new InstanceAction.Remove();
             case null ->
-                throw ProblemException.invalidArgument("action", null, "one of override, amend, release, remove");
+                throw ProblemException.invalidArgument("action", null,
+                        "one of override, amend, release, release_status, release_weight, remove");
         };
     }
 

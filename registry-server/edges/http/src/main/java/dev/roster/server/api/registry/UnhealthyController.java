@@ -26,6 +26,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Reports and heartbeats of unhealthy instances. */
@@ -42,14 +43,15 @@ final class UnhealthyController {
     @RequiresRole(Role.APPLICATION)
     @Audited("instance.unhealthy")
     ResponseEntity<Instance> report(Caller caller, @PathVariable String namespace, @PathVariable String service,
-            @PathVariable String id, @RequestBody UnhealthyRequest request) {
+            @PathVariable String id, @RequestBody UnhealthyRequest request,
+            @RequestParam(defaultValue = "0") long replaces) {
         InstanceKey key = InstanceKey.of(namespace, service, id);
         InstanceRegistration registration = request.registration();
         if (registration == null) {
             throw ProblemException.invalidArgument("registration", null, "the registration of the instance");
         }
         RegisteredInstance instance = instances.report(caller, key, RegistrationReader.read(registration),
-                read(Objects.requireNonNullElse(request.failing(), List.of())));
+                read(Objects.requireNonNullElse(request.failing(), List.of())), replaces);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(instance.revision()))
                 .body(RegistryRecords.instanceFor(caller, instance));
     }

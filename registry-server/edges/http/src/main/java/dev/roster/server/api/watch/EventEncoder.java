@@ -190,7 +190,7 @@ final class EventEncoder {
     private static WatchChange.InstanceChange change(InstanceEvent event) {
         InstanceKey key = event.key();
         RegisteredInstance registered = event.instance();
-        Instance instance = registered == null ? null : RegistryRecords.instance(registered);
+        Instance instance = registered == null ? null : RegistryRecords.instance(registered.forCallers());
         return new WatchChange.InstanceChange(key.service().namespace().value(), key.service().name().value(),
                 key.id().value(), instance);
     }

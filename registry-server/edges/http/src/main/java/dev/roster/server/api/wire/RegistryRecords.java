@@ -17,6 +17,7 @@ import dev.roster.api.registry.InstanceStatus;
 import dev.roster.api.registry.LoadBalancingTable;
 import dev.roster.api.registry.ProbeTls;
 import dev.roster.api.registry.Protection;
+import dev.roster.api.registry.RememberedOverride;
 import dev.roster.api.registry.ServiceDefinition;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceSummary;
@@ -47,6 +48,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +81,8 @@ public final class RegistryRecords {
                 instance.checks().stream().map(RegistryRecords::check).toList(),
                 override(instance.interventions().override()), maintenance(instance.interventions().maintenance()),
                 instance.registeredAt(), instance.revision(), origin(registration.origin()),
-                instance.isUnhealthy() ? failing(instance, withMessages) : null);
+                instance.isUnhealthy() ? failing(instance, withMessages) : null, instance.isLastResort() ? true : null,
+                instance.fallback().silentSince());
     }
 
     private static List<FailingIndicator> failing(RegisteredInstance instance, boolean withMessages) {
@@ -96,12 +99,13 @@ public final class RegistryRecords {
                 declared.port(), declared.tags(), declared.metadata(), origin.details());
     }
 
-    /** Returns a service with its instances. */
+    /** Returns a service with its instances, as callers get them. */
     public static ServiceInstances service(RegisteredService service) {
+        RegisteredService offered = service.forCallers();
         ServiceKey key = service.key();
         return new ServiceInstances(key.namespace().value(), key.name().value(), service.revision(),
-                definition(service.defined()), protection(service.protection(), null),
-                service.instances().stream().map(RegistryRecords::instance).toList());
+                definition(service.defined()), protection(offered.protection(), null),
+                offered.instances().stream().map(RegistryRecords::instance).toList());
     }
 
     /**
@@ -199,6 +203,12 @@ public final class RegistryRecords {
         return maintenance == null
                 ? null
                 : new HostMaintenance(maintenance.host(), maintenance.reason(), maintenance.by(), maintenance.at());
+    }
+
+    /** Returns a remembered drain or weight. */
+    public static RememberedOverride remembered(dev.roster.server.registry.RememberedOverride one) {
+        return new RememberedOverride(one.key().id().value(), one.host(), one.hostName(),
+                Objects.requireNonNull(override(one.override())), one.goneAt(), one.expiresAt());
     }
 
     private static @Nullable InstanceOverride override(@Nullable OperatorOverride override) {

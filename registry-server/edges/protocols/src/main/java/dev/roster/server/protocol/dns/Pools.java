@@ -45,7 +45,7 @@ final class Pools {
             return EMPTY;
         }
         return tagged.pools.computeIfAbsent(tag, _ -> Pool.of(service.callable().stream()
-                .filter(instance -> !onlyPassing || instance.status() == InstanceStatus.UP)
+                .filter(instance -> !onlyPassing || instance.status() == InstanceStatus.UP || instance.isLastResort())
                 .filter(instance -> tag.isEmpty()
                         || ForeignRegistration.tagsOf(instance).stream().anyMatch(tag::equalsIgnoreCase))
                 .toList()));

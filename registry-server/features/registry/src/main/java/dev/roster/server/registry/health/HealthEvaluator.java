@@ -141,6 +141,9 @@ final class HealthEvaluator {
             // Without the message: reasons are shown to readers.
             return new Reason(instance.failing().getFirst().name(), "", null);
         }
+        if (instance.isSilent() && instance.statusSource() != RegisteredInstance.StatusSource.OVERRIDDEN) {
+            return new Reason("roster-heartbeat", "no heartbeat; self-preservation keeps the instance", null);
+        }
         if (override != null && (override.status() != null || instance.status() == InstanceStatus.UP)) {
             return new Reason(null, override.reason(), override.by());
         }

@@ -87,7 +87,7 @@ public record HealthIssue(Kind kind, int instances, int total, @Nullable String 
         String some = instances + " of " + total + (total == 1 ? " instance " : " instances ");
         String is = instances == 1 ? "is " : "are ";
         return switch (kind) {
-            case NONE_UP -> "none of " + total + " takes traffic" + why();
+            case NONE_UP -> "none of " + total + " is healthy" + why();
             case PROTECTED -> some + is + "down, which is so many that callers are given them, too" + why();
             case DOWN -> some + is + "down" + why() + alike();
             case FLAPPING -> some + (instances == 1 ? "changes" : "change")

@@ -87,7 +87,7 @@ final class IndexWriter {
         bytes += Footprint.ofCharacters(event.current()) - Footprint.ofCharacters(event.previous());
         try {
             RegistryChanges.decodeService(event).ifPresent(change -> define(revision, change));
-            return RegistryChanges.decodeInstance(event)
+            return RegistryChanges.decodeInstance(event).map(InstanceEvent::forCallers)
                     .flatMap(change -> replace(revision, earlier == null ? change : shared(change, earlier)));
         } catch (CorruptStateException e) {
             // One corrupt record must not make the whole namespace unavailable.

@@ -64,7 +64,8 @@ final class CatalogReads {
             // While a service is protected, those that are down count as callable too.
             return (passing
                     ? service.callable().stream().filter(one -> one.weight() > 0
-                            && (one.status() == InstanceStatus.UP || service.protection().isActive()))
+                            && (one.status() == InstanceStatus.UP || one.isLastResort()
+                                    || service.protection().isActive()))
                     : service.instances().stream()).filter(this::includes).map(ShownInstance::new);
         }
 

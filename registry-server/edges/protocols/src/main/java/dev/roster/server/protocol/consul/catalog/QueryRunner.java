@@ -100,6 +100,7 @@ final class QueryRunner {
                 && new ShownInstance(instance).checks().stream()
                         .filter(check -> !selection.ignoreCheckIDs().contains(check.checkId()))
                         .map(Wire.Check::status).allMatch(status -> status.equals(Wire.PASSING)
-                                || (status.equals(Wire.WARNING) && !selection.onlyPassing()));
+                                || (status.equals(Wire.WARNING)
+                                        && (!selection.onlyPassing() || instance.isLastResort())));
     }
 }
