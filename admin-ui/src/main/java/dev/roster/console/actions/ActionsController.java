@@ -62,6 +62,22 @@ class ActionsController {
         return "redirect:/console/ns/{ns}/maintenance";
     }
 
+    /** Lifts the drain and weight that are remembered for an instance that has gone. */
+    @PostMapping("/lift")
+    String lift(@PathVariable String ns, @PathVariable String service, @RequestParam String id, Api api,
+            RedirectAttributes redirect) {
+        try {
+            api.tell(ApiCall.delete("/namespaces/{namespace}/services/{service}/instances/{id}/override", ns, service,
+                    id));
+        } catch (RefusedException e) {
+            if (e.status() != 404) {
+                throw e;
+            }
+        }
+        Flash.done(redirect, "service.remembered.lifted", id);
+        return "redirect:/console/ns/{ns}/services/{service}";
+    }
+
     @GetMapping
     String preview(@PathVariable String ns, @PathVariable String service,
             @RequestParam(name = "do", defaultValue = "") String what, Choice choice, Wish wish, Rights rights, Api api,

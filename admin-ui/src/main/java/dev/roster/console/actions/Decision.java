@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** What an operator can decide about instances. Its texts are {@code act.<key>…}. */
 enum Decision {
     DRAIN(InstanceStatus.DRAINING), TAKE_OUT(InstanceStatus.OUT_OF_SERVICE), BRING_IN(InstanceStatus.UP), WEIGHT(
-            null), RELEASE(null), REMOVE(null);
+            null), RELEASE(null), RELEASE_STATUS(null), RELEASE_WEIGHT(null), REMOVE(null);
 
     private final @Nullable InstanceStatus status;
 
@@ -32,7 +32,12 @@ enum Decision {
 
     /** Whether it has something count until it is taken back. */
     public boolean lasts() {
-        return this != RELEASE && this != REMOVE;
+        return status != null || this == WEIGHT;
+    }
+
+    /** The key of the decision that undoes this lasting one, and keeps the rest of the override. */
+    public String undo() {
+        return (this == WEIGHT ? RELEASE_WEIGHT : RELEASE_STATUS).key();
     }
 
     /**
@@ -42,8 +47,7 @@ enum Decision {
      */
     BulkRequest request(String service, List<String> ids, double weight, String reason, boolean preview) {
         if (!lasts()) {
-            BulkAction action = this == REMOVE ? BulkAction.REMOVE : BulkAction.RELEASE;
-            return new BulkRequest(null, service, ids, action, null, reason, preview);
+            return new BulkRequest(null, service, ids, BulkAction.valueOf(name()), null, reason, preview);
         }
         OverrideRequest word = new OverrideRequest(status, this == WEIGHT ? weight : null, null, reason);
         return new BulkRequest(null, service, ids, BulkAction.AMEND, word, null, preview);

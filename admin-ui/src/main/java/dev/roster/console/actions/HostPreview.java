@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the beginning or the end of a maintenance would do.
  *
+ * @param namespace where
  * @param instances how many instances it changes
  * @param effects on each service, first those that are left with the fewest healthy instances
  */
-record HostPreview(int instances, List<Effect> effects) {
+record HostPreview(String namespace, int instances, List<Effect> effects) {
     private static final int MAX_ROWS = 100;
     private static final int MAX_IDS = 5;
 
@@ -37,7 +38,7 @@ record HostPreview(int instances, List<Effect> effects) {
     static HostPreview of(String ns, List<BulkResult.Change> changes, Api api) {
         Map<String, List<BulkResult.Change>> byService = changes.stream()
                 .collect(Collectors.groupingBy(change -> change.before().service()));
-        return new HostPreview(changes.size(),
+        return new HostPreview(ns, changes.size(),
                 Services.health(ns, List.copyOf(byService.keySet()), api).values().stream()
                         .map(health -> effect(health, byService.getOrDefault(health.name(), List.of())))
                         .sorted(Comparator.comparingInt(Effect::after).thenComparing(Effect::service)).toList());

@@ -2,6 +2,7 @@ package dev.roster.console.actions;
 
 import dev.roster.api.registry.BulkResult;
 import dev.roster.api.registry.HostMaintenance;
+import dev.roster.api.registry.HostNamespace;
 import dev.roster.api.registry.MaintenanceRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
@@ -10,9 +11,12 @@ import dev.roster.console.layout.Flash;
 import dev.roster.console.services.Services;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Controller;
@@ -30,6 +34,8 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class MaintenanceController {
     /** Each host is a call of its own that looks through all instances of the namespace. */
     static final int MAX_HOSTS = 20;
+    /** Begins the name of the checkbox of a namespace. */
+    private static final String INCLUDE = "include.";
     private static final int PAGE_SIZE = 100;
     private static final String PATH = "/namespaces/{namespace}/maintenance/{host}";
 
@@ -50,9 +56,7 @@ class MaintenanceController {
                     ? fields.get("do").equals("end")
                     : all.stream().map(HostMaintenance::host).toList().containsAll(hosts);
             try {
-                List<BulkResult.Change> changes = ask(hosts,
-                        host -> ApiCall.get(PATH + "/preview", ns, host).query("end", ends), api);
-                model.addAttribute("preview", HostPreview.of(ns, changes, api));
+                preview(ns, hosts, ends, rights, api, model);
                 model.addAttribute("step", ends ? "end" : "begin").addAttribute("hosts", hosts);
                 return "console/actions/hosts";
             } catch (RefusedException e) {
@@ -67,18 +71,48 @@ class MaintenanceController {
         return "console/actions/maintenance";
     }
 
+    /** Covers every environment on the hosts, since a reboot does. */
+    private static void preview(String ns, List<String> hosts, boolean ends, Rights rights, Api api, Model model) {
+        Set<String> editable = new LinkedHashSet<>(List.of(ns));
+        Map<String, Integer> denied = new TreeMap<>();
+        for (String host : hosts) {
+            for (HostNamespace use : api.list(ApiCall.get("/hosts/{host}/namespaces", host), HostNamespace.class)
+                    .items()) {
+                if (use.inMaintenance() == ends && Services.editsAll(use.namespace(), rights)) {
+                    editable.add(use.namespace());
+                } else if (!ends && !use.inMaintenance()) {
+                    denied.merge(use.namespace(), use.instances(), Integer::sum);
+                }
+            }
+        }
+        List<HostPreview> previews = editable.stream().map(one -> HostPreview.of(one,
+                ask(hosts, host -> ApiCall.get(PATH + "/preview", one, host).query("end", ends), api), api)).toList();
+        model.addAttribute("previews", previews).addAttribute("denied", denied)
+                .addAttribute("instances", previews.stream().mapToInt(HostPreview::instances).sum())
+                .addAttribute("services", previews.stream().mapToInt(one -> one.effects().size()).sum())
+                .addAttribute("emptied", previews.stream().mapToLong(HostPreview::emptied).sum());
+    }
+
     @PostMapping
-    String act(@PathVariable String ns, @RequestParam Map<String, String> typed, Rights rights, Api api, Model model,
+    String act(@PathVariable String ns, @RequestParam Map<String, String> typed,
+            Rights rights, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
         Fields fields = new Fields(typed);
         List<String> hosts = hosts(fields);
         boolean ends = fields.get("do").equals("end");
-        if (!hosts.isEmpty() && hosts.size() <= MAX_HOSTS) {
+        List<String> chosen = fields.has("several")
+                ? typed.keySet().stream().filter(name -> name.startsWith(INCLUDE))
+                        .map(name -> name.substring(INCLUDE.length())).toList()
+                : List.of(ns);
+        if (chosen.isEmpty()) {
+            model.addAttribute("unchosen", true);
+            response.setStatus(400);
+        } else if (!hosts.isEmpty() && hosts.size() <= MAX_HOSTS) {
             try {
                 MaintenanceRequest request = new MaintenanceRequest(fields.text("reason"));
-                int changed = ask(hosts,
-                        host -> ends ? ApiCall.delete(PATH, ns, host) : ApiCall.put(PATH, ns, host).body(request), api)
-                        .size();
+                int changed = chosen.stream().mapToInt(one -> ask(hosts,
+                        host -> ends ? ApiCall.delete(PATH, one, host) : ApiCall.put(PATH, one, host).body(request),
+                        api).size()).sum();
                 Flash.done(redirect, ends ? "maintenance.end.done" : "maintenance.begin.done", String.join(", ", hosts),
                         changed);
                 return "redirect:/console/ns/{ns}/maintenance";

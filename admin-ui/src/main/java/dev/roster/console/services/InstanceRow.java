@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,12 @@ public record InstanceRow(Instance instance) {
         } else if (source == StatusSource.REGISTERED && instance.status() != InstanceStatus.UP && failing == null) {
             reasons.add(new Reason("act.why.own", "", null, ""));
         }
+        if (instance.silentSince() != null) {
+            reasons.add(new Reason("act.why.silent", "", null, ""));
+        }
+        if (word != null && word.status() != null && !word.status().isHealthy() && instance.status().isHealthy()) {
+            reasons.add(new Reason("act.why.suspended", word.by(), null, word.reason()));
+        }
         if (failing != null) {
             failing.forEach(indicator -> reasons
                     .add(new Reason("", "", indicator.name(), Objects.requireNonNullElse(indicator.message(), ""))));
@@ -86,6 +93,13 @@ public record InstanceRow(Instance instance) {
             reasons.add(new Reason("act.weight.of", instance.weight(), null, ""));
         }
         return reasons;
+    }
+
+    /** The failing indicators of the instances that callers get all the same, separated by commas; empty if none. */
+    static String offeredDespite(List<Instance> instances) {
+        return instances.stream().filter(one -> one.lastResort() != null)
+                .flatMap(one -> Stream.ofNullable(one.failing())).flatMap(List::stream).map(FailingIndicator::name)
+                .distinct().sorted().limit(FailingIndicator.MAX_INDICATORS).collect(Collectors.joining(", "));
     }
 
     /** The class of its status mark. */

@@ -2,6 +2,7 @@ package dev.roster.console.services;
 
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceReport;
+import dev.roster.api.registry.RememberedOverride;
 import dev.roster.api.registry.ServiceHealth;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceReport;
@@ -29,6 +30,12 @@ public final class Services {
         return api.find(ApiCall.get("/namespaces/{namespace}/services/{service}/report", ns, service),
                 ServiceInstances.class,
                 "service-not-found");
+    }
+
+    /** The drains and weights that wait for instances that have gone. */
+    static List<RememberedOverride> remembered(String ns, String service, Api api) {
+        return api.list(ApiCall.get("/namespaces/{namespace}/services/{service}/overrides", ns, service),
+                RememberedOverride.class).items().stream().filter(one -> one.goneAt() != null).toList();
     }
 
     /** An instance, if it is registered. */

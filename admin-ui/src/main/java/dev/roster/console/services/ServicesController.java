@@ -88,6 +88,8 @@ class ServicesController {
         model.addAttribute("bypassed", traffic.bypassed(found, rules));
         model.addAttribute("needed", (int) Math.ceil(protection.threshold() * protection.serving()));
         model.addAttribute("instances", instances);
+        model.addAttribute("remembered", Services.remembered(ns, service, api));
+        model.addAttribute("sharedFailure", InstanceRow.offeredDespite(found.instances()));
         model.addAttribute("followers", Followers.of(ns, service, lastChange(found.instances(), history), api));
         if (rights.maySome(Role.READER, ns, Kind.ITEMS)) {
             model.addAttribute("config", ServiceItems.of(ns, service, api));

@@ -40,9 +40,8 @@ public record Traffic(int total, int healthy, boolean guarded, Map<String, Doubl
         List<Instance> healthy = instances.stream().filter(instance -> instance.status().isHealthy()).toList();
         long down = instances.stream().filter(Traffic::isOfferedWhenProtected).count();
         boolean guarded = healthy.size() < threshold * (healthy.size() + down);
-        List<Instance> called = guarded
-                ? instances.stream().filter(Traffic::serves).toList()
-                : healthy;
+        List<Instance> called = instances.stream()
+                .filter(one -> (guarded ? serves(one) : one.status().isHealthy()) || isLastResort(one)).toList();
         double sum = called.stream().mapToDouble(Instance::weight).sum();
         Map<String, Double> shares = new HashMap<>();
         for (Instance instance : called) {
@@ -55,6 +54,10 @@ public record Traffic(int total, int healthy, boolean guarded, Map<String, Doubl
         Set<String> zones = called.stream().filter(instance -> shares.containsKey(instance.id())).map(Instance::zone)
                 .filter(Objects::nonNull).collect(Collectors.toCollection(TreeSet::new));
         return new Traffic(instances.size(), healthy.size(), guarded, shares, zones);
+    }
+
+    private static boolean isLastResort(Instance instance) {
+        return instance.lastResort() != null;
     }
 
     private static boolean serves(Instance instance) {

@@ -3,6 +3,7 @@ package dev.roster.server.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,9 +39,45 @@ class ActionsPagesTest extends ConsoleTest {
         browser.click("Undo…");
         assertThat(browser.page().select(".verdict").text())
                 .startsWith("More instances would receive traffic: 3 instead of 2.");
-        browser.press(browser.button("Clear override of 1 instance"), Map.of());
+        browser.press(browser.button("Undo for 1 instance"), Map.of());
 
-        assertThat(browser.notice()).isEqualTo("Override cleared for 1 instance: 1 receives traffic.");
+        assertThat(browser.notice()).isEqualTo("Manual status cleared for 1 instance: 1 receives traffic.");
+        assertThat(instance("a")).contains("\"status\":\"up\"");
+    }
+
+    @Test
+    void undoingADrainKeepsTheWeightAndUndoingAWeightKeepsTheDrain() {
+        call("PUT", "/services/orders/instances/a/override", "{\"weight\":0.25}");
+        call("PUT", "/services/orders/instances/b/override", "{\"status\":\"draining\"}");
+        signInAsAdmin();
+
+        open(ACTIONS + "?do=drain&id=a");
+        browser.press(browser.button("Drain 1 instance"), Map.of());
+        browser.click("Undo…");
+        browser.press(browser.button("Undo for 1 instance"), Map.of());
+        open(ACTIONS + "?do=weight&id=b");
+        browser.press(browser.button("Change the weight of 1 instance"), Map.of());
+        browser.click("Undo…");
+        browser.press(browser.button("Undo for 1 instance"), Map.of());
+
+        assertThat(instance("a")).contains("\"status\":\"up\"", "\"weight\":0.25");
+        assertThat(instance("b")).contains("\"status\":\"draining\"").doesNotContain("\"weight\":0.5");
+    }
+
+    @Test
+    void listsTheDrainOfAnInstanceThatHasGoneUntilItIsCleared() {
+        call("PUT", "/services/orders/instances/a/override", "{\"status\":\"draining\",\"reason\":\"bad disk\"}");
+        call("DELETE", "/services/orders/instances/a", "");
+        signInAsAdmin();
+
+        Awaitility.await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> {
+            open("/services/orders");
+            assertThat(browser.page().select("#remembered").text()).contains("a 127.0.0.1 Draining by admin: bad disk");
+        });
+        browser.press(browser.button("Clear"), Map.of());
+
+        assertThat(browser.notice()).isEqualTo("The override of a is cleared.");
+        register("orders", "a", "");
         assertThat(instance("a")).contains("\"status\":\"up\"");
     }
 

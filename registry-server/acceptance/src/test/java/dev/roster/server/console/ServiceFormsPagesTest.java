@@ -106,7 +106,9 @@ class ServiceFormsPagesTest extends ConsoleTest {
 
     @Test
     void showsWhatAMaintenanceDoesToEveryServiceOnTheHost() {
-        register("cart", "c", "");
+        // Other tests leave instances on 127.0.0.1.
+        registerOn("127.0.7.1", namespace, "orders", "a");
+        registerOn("127.0.7.1", namespace, "cart", "c");
         call("PUT", "/services/orders/instances/b", "{\"host\":\"localhost\",\"port\":1,\"persistent\":true}");
         open("/services/orders/instances/a");
         press("Host maintenance…", Map.of());
@@ -115,7 +117,7 @@ class ServiceFormsPagesTest extends ConsoleTest {
                 .isEqualTo("1 service would have no healthy instance left.");
         assertThat(browser.rows("table")).containsExactly(List.of("cart", "c", "1 → 0 none left"),
                 List.of("orders", "a", "2 → 1"));
-        assertThat(send(here("/maintenance")).body()).doesNotContain("127.0.0.1");
+        assertThat(send(here("/maintenance")).body()).doesNotContain("127.0.7.1");
         press("Put 1 host in maintenance", Map.of("reason", "new disk"));
         open("/services/cart");
         assertThat(browser.page().select("tbody").text())
@@ -125,7 +127,34 @@ class ServiceFormsPagesTest extends ConsoleTest {
         browser.click("End maintenance…");
         assertThat(browser.rows("table").getFirst()).endsWith("0 → 1");
         press("End maintenance of 1 host", Map.of());
-        assertThat(browser.notice()).isEqualTo("Maintenance of 127.0.0.1 ended for 2 instances.");
+        assertThat(browser.notice()).isEqualTo("Maintenance of 127.0.7.1 ended for 2 instances.");
+    }
+
+    @Test
+    void offersEveryEnvironmentOnTheHostAndNamesThoseThatTheUserCannotEdit() {
+        String production = namespace + "-production";
+        registerOn("127.0.7.2", namespace, "orders", "a");
+        registerOn("127.0.7.2", production, "billing", "p");
+
+        open("/maintenance?host=127.0.7.2");
+        assertThat(browser.page().select("main form").text()).contains("Include " + production, "billing p 1 → 0");
+        press("Put 1 host in maintenance", Map.of());
+        assertThat(browser.notice()).endsWith("2 instances are out of service.");
+        open("/maintenance?host=127.0.7.2");
+        press("End maintenance of 1 host", Map.of());
+        assertThat(browser.notice()).endsWith("ended for 2 instances.");
+
+        String reader = user("maintenance-reader", "reader");
+        call("PUT", "/grants/user:" + reader, "{\"grants\":[{\"role\":\"editor\"}]}");
+        browser = newBrowser().signIn(reader);
+        open("/maintenance?host=127.0.7.2");
+        assertThat(browser.page().select(".band").text())
+                .contains(production + " has 1 instance there that would keep receiving traffic");
+    }
+
+    private void registerOn(String host, String where, String service, String id) {
+        send(json(asAdmin("/api/v1/namespaces/" + where + "/services/" + service + "/instances/" + id), "PUT",
+                "{\"host\":\"" + host + "\",\"port\":1,\"persistent\":true}"));
     }
 
     @Test

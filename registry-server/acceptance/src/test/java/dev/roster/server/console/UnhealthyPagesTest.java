@@ -20,9 +20,11 @@ class UnhealthyPagesTest extends ConsoleTest {
         open("");
         assertThat(text("h1")).isEqualTo("1 thing needs attention");
         open("/services/orders");
-        assertThat(text("#verdict")).contains("0 of 1", "No instance is healthy", "Health check db");
+        assertThat(text("#verdict")).contains("1 of 1 receives traffic", "No instance is healthy", "Health check db");
         assertThat(text("#instances")).contains("Down db: refused for password=***");
+        assertThat(text("#shared-failure")).contains("these health indicators fail: db", "Callers still get");
         open("/services/orders/instances/a");
+        assertThat(text(".verdict")).contains("It receives traffic because no instance of the service is healthy.");
         assertThat(text("#failing")).isEqualTo("Failing health indicators db refused for password=***");
 
         browser = newBrowser().signIn(user(namespace + "-reader", "reader"));
