@@ -76,7 +76,7 @@ public final class Causes implements GrayAnalysis.DependencyFaults {
         }
 
         boolean isRestOf(Chain earlier) {
-            return cause.kind() == Kind.UNKNOWN || cause.kind() == Kind.UNREACHABLE
+            return (cause.kind() == Kind.UNKNOWN || cause.kind() == Kind.UNREACHABLE)
                     ? earlier.cause.isLoss() || earlier.calls.size() > calls.size()
                     : cause.isLoss() && !cause.instances().isEmpty() && earlier.cause.isLoss()
                             && earlier.cause.instances().isEmpty();
