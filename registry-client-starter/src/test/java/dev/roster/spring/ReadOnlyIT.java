@@ -74,7 +74,7 @@ class ReadOnlyIT {
             }
         }
 
-        await().atMost(SOON).untilAsserted(() -> assertThat(get("overview").findParents("concern"))
+        await().atMost(SOON).untilAsserted(() -> assertThat(get("overview").get("findings").findParents("concern"))
                 .as("services that have lost their last instance").extracting(one -> one.get("name").asString())
                 .containsExactly("ordinary"));
         assertThat(admin.registry().find("laptop")).isEmpty();
