@@ -1905,6 +1905,7 @@ paths:
         - $ref: '#/components/parameters/item'
         - $ref: '#/components/parameters/version'
         - $ref: '#/components/parameters/secrets'
+        - {name: restored, in: query, description: 'As a rollback would restore it, with the current secrets and disabled flags', schema: {type: boolean, default: false}}
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
         - $ref: '#/components/parameters/ifNoneMatch'
@@ -5284,6 +5285,67 @@ paths:
           description: It is kept
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/config-starts/{application}:
+    post:
+      operationId: reportConfigStart
+      tags: [configuration]
+      summary: Report the versions that an instance runs with, or could not start with
+      description: |
+        New instances can fall back on them for a day, so repeat it every hour. Versions of a gray release are ignored until they
+        are promoted. Role application for the service, and reader for each item.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/application'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StartReportRequest'}
+            example: {profiles: [eu], build: 5f0c2a, versions: {default/orders: 1}, outcome: started}
+      responses:
+        '204':
+          description: It is recorded
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/config-starts/{application}/advice:
+    post:
+      operationId: adviseConfigStart
+      tags: [configuration]
+      summary: Get the versions that a new instance can fall back on
+      description: |
+        Changes nothing. Read the versions with `restored=true`. Role reader for each item in `versions`.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/application'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StartReportRequest'}
+            example: {profiles: [eu], build: 5f0c2a, versions: {default/orders: 3}, denied: [default/orders-eu]}
+      responses:
+        '200':
+          description: The advice
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StartAdvice'}
+              example: {running: {default/orders: 2}, started: {default/orders: 1}, absent: [default/orders-eu]}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -10204,8 +10266,8 @@ components:
         analysis: {$ref: '#/components/schemas/RolloutAnalysis'}
     ChangeRegression:
       type: object
-      description: A publication after which the requests of a service began to fail
-      required: [item, version, service, at, evidence, undone]
+      description: A publication after which the requests of a service began to fail, or with which an instance could not start
+      required: [item, version, service, at, evidence, undone, atStart]
       properties:
         item: {type: string}
         version: {type: integer, format: int64}
@@ -10214,6 +10276,7 @@ components:
         evidence: {type: string, description: 'The failures before and after, in English'}
         undone: {type: boolean, description: Whether Roster has undone the publication}
         notUndoneBecause: {type: string, description: 'Why it has not, although the namespace has automatic undo, or what the undo has kept'}
+        atStart: {type: boolean, description: 'Whether a start has failed, and not requests'}
     CallSummary:
       type: object
       required: [calls, errors, p95Millis]
@@ -11286,6 +11349,7 @@ components:
         application: {type: string}
         clients: {type: integer, format: int32}
         reason: {type: string}
+        missing: {type: string, description: 'The property that the change removes, and that new instances cannot start without'}
     GitOverride:
       type: object
       required: [item, flag, by, at]
@@ -11526,6 +11590,49 @@ components:
       additionalProperties: false
       properties:
         groups: {type: array, description: 'At most 5,000 names and 250,000 characters in all', items: {$ref: '#/components/schemas/ForecastGroup'}}
+        requirements: {$ref: '#/components/schemas/StartRequirements'}
+    StartRequirements:
+      type: object
+      description: What the items of an instance must provide for it to start
+      required: [items, profiles, properties]
+      properties:
+        items: {type: array, maxItems: 100, description: 'Those that it imports, as `namespace/item`; later ones take precedence', items: {type: string}}
+        profiles: {type: array, items: {type: string}}
+        properties: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/RequiredProperty'}}
+    RequiredProperty:
+      type: object
+      required: [name, by]
+      properties:
+        name: {type: string, maxLength: 500}
+        by: {type: string, maxLength: 500, description: 'What needs it, such as an annotation in a bean'}
+        through: {type: string, maxLength: 500, description: The property of an item whose placeholder names it}
+    StartReportRequestOutcome: {type: string, enum: [started, applied, failed, fallback_started, fallback_failed]}
+    StartReportRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        profiles: {type: array, items: {type: string}}
+        build: {type: string, maxLength: 128, description: The same for all instances with the same code}
+        versions: {type: object, description: 'By `namespace/item`, with 0 for an item that does not exist; at most 100', additionalProperties: {type: integer, format: int64}}
+        outcome: {$ref: '#/components/schemas/StartReportRequestOutcome'}
+        failure: {$ref: '#/components/schemas/StartFailure'}
+        denied: {type: array, description: 'For advice: the items that the instance may not read', items: {type: string}}
+    StartFailure:
+      type: object
+      description: The changed property because of which a start has failed
+      required: [item, property, reason]
+      properties:
+        item: {type: string, description: As `namespace/item`}
+        property: {type: string, maxLength: 500}
+        reason: {type: string, maxLength: 500, description: Never the value}
+    StartAdvice:
+      type: object
+      required: [running, started, absent]
+      properties:
+        running: {type: object, description: The newest other versions that an instance has run together, additionalProperties: {type: integer, format: int64}}
+        started: {type: object, description: The newest versions that an instance has started with, additionalProperties: {type: integer, format: int64}}
+        failure: {$ref: '#/components/schemas/StartFailure'}
+        absent: {type: array, description: 'Those of the denied items that do not exist. Only the application''s own and the shared items are told', items: {type: string}}
     ForecastGroup:
       type: object
       required: [state, names]

@@ -9,5 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param application null for clients that name none
  * @param clients how many
  * @param reason why, as a sentence
+ * @param missing the required property that the change removes; null for other reasons
  */
-public record ClientRejection(String item, @Nullable String application, int clients, String reason) {}
+public record ClientRejection(String item, @Nullable String application, int clients, String reason,
+        @Nullable String missing) {}

@@ -33,6 +33,6 @@ public record RequestFailure(String service, Instant since, double errorPercent,
 
     /** Returns whether a regression is about the same outage. */
     public boolean includes(ChangeRegression regression) {
-        return service.equals(regression.service()) && !regression.at().isBefore(since);
+        return !regression.atStart() && service.equals(regression.service()) && !regression.at().isBefore(since);
     }
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A publication after which the requests of a service began to fail.
+ * A publication after which the requests of a service began to fail, or with which an instance could not start.
  *
  * @param item the name of the item
  * @param version the version that was published
@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param undone whether Roster has undone the publication
  * @param notUndoneBecause why it has not, although the namespace has automatic undo, or what the undo has kept;
  *     otherwise null
+ * @param atStart whether a start has failed, and not requests
  */
 public record ChangeRegression(String item, long version, String service, Instant at, String evidence, boolean undone,
-        @Nullable String notUndoneBecause) {}
+        @Nullable String notUndoneBecause, boolean atStart) {}

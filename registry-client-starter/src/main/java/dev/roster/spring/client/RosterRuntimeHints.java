@@ -123,11 +123,16 @@ import dev.roster.api.config.PublishRulesRequest;
 import dev.roster.api.config.PublishedConfig;
 import dev.roster.api.config.PublishedDraft;
 import dev.roster.api.config.PurgedVersions;
+import dev.roster.api.config.RequiredProperty;
 import dev.roster.api.config.ReviewRequest;
 import dev.roster.api.config.RollbackRequest;
 import dev.roster.api.config.SecretKey;
 import dev.roster.api.config.SecretKeys;
 import dev.roster.api.config.SecretRotation;
+import dev.roster.api.config.StartAdvice;
+import dev.roster.api.config.StartFailure;
+import dev.roster.api.config.StartReportRequest;
+import dev.roster.api.config.StartRequirements;
 import dev.roster.api.config.SuppliedMetadata;
 import dev.roster.api.config.UndeleteRequest;
 import dev.roster.api.config.UndoRequest;
@@ -320,6 +325,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ItemClient.class, ItemClients.class, ItemProtocolClient.class, ItemProtocolClients.class,
             AdoptionOverview.class, AdoptionSummary.class, LabelCount.class,
             ItemDeliveryRequest.class, PendingClient.class, PropertyOrigin.class, PropertyReport.class,
+            StartReportRequest.class, StartAdvice.class, StartFailure.class, StartRequirements.class,
+            RequiredProperty.class,
             ForecastRequest.class, ForecastGroup.class, PropertyForecast.class, PublishRequest.class,
             ReferenceStatus.class, SecretStore.class, SecretStoreRequest.class, StoreAccess.class,
             StoreConnection.class, StoreFailure.class,

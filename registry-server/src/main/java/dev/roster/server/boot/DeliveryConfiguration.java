@@ -6,10 +6,12 @@ import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.delivery.ItemAdoptions;
 import dev.roster.server.config.delivery.ItemClients;
 import dev.roster.server.config.delivery.SharedReports;
+import dev.roster.server.config.effective.MissingProperties;
 import dev.roster.server.config.gray.GrayDriver;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.config.gray.RegisteredIds;
+import dev.roster.server.config.start.InstanceStarts;
 import dev.roster.server.job.Job;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.rollout.analysis.RegisteredHealth;
@@ -29,7 +31,7 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @Import({RegisteredHealth.class, ItemAdoptions.class, ItemClients.class, GrayReleases.class, GrayDriver.class,
         GrayWarnings.class,
-        Forecasts.class})
+        Forecasts.class, MissingProperties.class, InstanceStarts.class})
 class DeliveryConfiguration {
     private static final Duration ROUND = Duration.ofSeconds(1);
 
@@ -62,6 +64,11 @@ class DeliveryConfiguration {
     @Bean
     Job rejectionJob(DeliveryReports reports) {
         return Job.every("rejected-versions", ROUND, reports::markRejected);
+    }
+
+    @Bean
+    Job startsJob(InstanceStarts starts) {
+        return Job.every("instance-starts", Duration.ofMinutes(5), starts::sweep).leaderOnly();
     }
 
     @Bean

@@ -20,7 +20,8 @@ class HandlerRulesTest extends ServerTest {
 
     /** What changes something all the time and by itself; in the audit log it would hide everything else. */
     private static final Set<String> NOT_AUDITED = Set.of("heartbeat", "heartbeats", "{check}", "watch", "datacenters",
-            "config-reports", "check", "sessions", "claims", "counters", "items", "take", "arrivals", "keep-alive",
+            "config-reports", "config-starts", "check", "sessions", "claims", "counters", "items", "take", "arrivals",
+            "keep-alive",
             "console-session");
 
     /** What instances and agents report about themselves, and the edits of a text that is not stored. */

@@ -96,6 +96,8 @@ class StopsAndRoutesTest extends NamespaceTest {
         admin().publish("orders", "json", "{'banner': 'new'}");
         await().until(() -> admin().status("GET", CANARY, "") == 404);
 
+        assertThat(admin().read("/configs/" + FLAGS + "/versions/" + versions.get(FLAGS) + "?restored=true")
+                .get("content").asString()).as("what a new instance falls back on").contains("DISABLED");
         take(route, before, enabling, tooOld, backup);
 
         assertThat(admin().content("orders")).as("the route has worked").contains("old");

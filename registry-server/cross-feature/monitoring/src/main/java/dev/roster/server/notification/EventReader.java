@@ -3,6 +3,7 @@ package dev.roster.server.notification;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.reference.StoreState;
 import dev.roster.server.config.secret.ReferenceValues;
+import dev.roster.server.config.start.FailedStart;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.rollout.canary.CanaryState;
@@ -25,7 +26,8 @@ import org.slf4j.LoggerFactory;
 /** Reads events from the history of this member's replica. For one thread, once the member has caught up. */
 final class EventReader {
     private static final List<KeyRange> RANGES = Stream
-            .concat(Stream.of(CanaryState.ALL, Regression.ALL, GrayMark.all(), ReferenceValues.ALL, StoreState.ALL),
+            .concat(Stream.of(CanaryState.ALL, Regression.ALL, FailedStart.ALL, GrayMark.all(), ReferenceValues.ALL,
+                    StoreState.ALL),
                     ConfigEvents.ranges().stream())
             .toList();
     private static final Logger log = LoggerFactory.getLogger(EventReader.class);
@@ -80,6 +82,7 @@ final class EventReader {
                         events.stream().flatMap(change -> ConfigEvents.decode(revision.value(), change)
                                 .or(() -> CanaryEvents.decode(view, revision.value(), change))
                                 .or(() -> RolloutEvents.regression(revision.value(), change))
+                                .or(() -> RolloutEvents.failedStart(revision.value(), change))
                                 .or(() -> RolloutEvents.progress(revision.value(), change))
                                 .or(() -> SecretEvents.decode(revision.value(), change)).stream()))
                         .filter(event -> !event.at().isBefore(started) && event.at().isAfter(stale)).forEach(sink);

@@ -3,6 +3,7 @@ package dev.roster.server.notification;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.gray.GrayChanges;
+import dev.roster.server.config.start.FailedStart;
 import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.rollout.watch.Regression;
@@ -42,6 +43,23 @@ final class RolloutEvents {
                 "configs/" + item.name(),
                 Map.of("item", item.name().value(), "version", regression.version(), "service",
                         regression.service().value(), "undone", regression.undone())));
+    }
+
+    /** Further starts that fail in the same way only renew the record. */
+    static Optional<Event> failedStart(long revision, KeyEvent event) {
+        return Optional.ofNullable(event.current())
+                .filter(current -> FailedStart.ALL.contains(event.key())
+                        && current.created().equals(current.modified()))
+                .map(FailedStart::read).map(failed -> {
+                    ItemKey item = failed.blame().item();
+                    String application = failed.setup().application().name();
+                    return new Event(EventType.CHANGE_REGRESSED, item.namespace(), item.name().value(), revision,
+                            failed.at(),
+                            "An instance of " + application + " could not start with version " + failed.version()
+                                    + " of " + item + ". " + failed.evidence() + ".",
+                            "configs/" + item.name(), Map.of("item", item.name().value(), "version", failed.version(),
+                                    "service", application, "undone", false));
+                });
     }
 
     private static String outcome(Regression regression) {

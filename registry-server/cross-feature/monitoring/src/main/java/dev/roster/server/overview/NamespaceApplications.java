@@ -103,7 +103,7 @@ public final class NamespaceApplications {
                 summary.failedChangeSets().stream().flatMap(this::ownersOf),
                 summary.references().stream().flatMap(one -> ownerOf(new ItemName(one.item())).stream()),
                 summary.tokens().stream().map(one -> one.application()),
-                summary.regressions().stream().map(one -> one.service().value()),
+                summary.regressions().stream().filter(one -> !one.atStart()).map(one -> one.service().value()),
                 summary.rollbacks().stream()
                         .flatMap(one -> NamespaceSummary.isCanary(one)
                                 ? Stream.of(one.name())

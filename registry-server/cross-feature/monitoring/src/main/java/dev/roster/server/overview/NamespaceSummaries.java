@@ -124,10 +124,10 @@ public final class NamespaceSummaries {
                 active, longHeld(caller, namespace),
                 readsItems ? emergencies.waiting(caller, namespace).versions() : List.of(),
                 readsServices ? hosts.list(caller, namespace).hosts() : List.of(),
-                Regression.open(store.view(), caller, namespace).stream()
-                        .filter(one -> one.undone()
-                                || !requests.hasRecoveredSince(new ServiceKey(namespace, one.service()), one.at()))
-                        .toList(),
+                Stream.concat(Regression.ofStarts(store.view(), caller, namespace),
+                        Regression.open(store.view(), caller, namespace).stream().filter(one -> one.undone()
+                                || !requests.hasRecoveredSince(new ServiceKey(namespace, one.service()), one.at())))
+                        .sorted(Comparator.comparing(Regression::at).reversed()).toList(),
                 causes.in(namespace).stream().filter(one -> caller.may(Role.READER, one.service().place()))
                         .map(one -> one.shownTo(caller))
                         .sorted(Comparator.comparingDouble(one -> -one.rate().percent())).toList(),

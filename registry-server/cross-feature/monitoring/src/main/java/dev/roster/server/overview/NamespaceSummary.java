@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param locks those that are held for long while others wait, the oldest first
  * @param emergencies versions that were published without review and wait for one
  * @param maintenance hosts in maintenance
- * @param regressions publications after which requests began to fail, the newest first
+ * @param regressions publications after which requests began to fail or a start failed, the newest first
  * @param failing services whose requests fail, the worst first
  * @param rollbacks rollouts that the analysis has rolled back and nothing has followed yet, or that have lost their instances
  * @param tokens those that are in use and about to expire, the next first
@@ -86,7 +86,7 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
 
     /** Returns the regressions that are not part of the finding about a failing service. */
     public List<Regression> otherRegressions() {
-        return only(regressions, one -> failing.stream().noneMatch(
+        return only(regressions, one -> one.atStart() || failing.stream().noneMatch(
                 service -> service.service().name().equals(one.service())
                         && !one.at().isBefore(service.rate().since())));
     }

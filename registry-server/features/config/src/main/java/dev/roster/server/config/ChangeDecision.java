@@ -212,10 +212,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
             @Nullable String comment) {
         ConfigView items = new ConfigView(view);
         Release current = items.findRelease(item).orElse(null);
-        ItemUndo undo = new ItemUndo(item, current, options,
-                text -> text.format().check(text.content(), false).isEmpty());
-        undo.restore(Text.of(items.getRelease(item, version)));
-        undo.finish(items);
+        ItemUndo undo = ItemUndo.rollingBack(items, items.getRelease(item, version), options);
         Text text = undo.text();
         List<Note> kept = Stream.concat(undo.kept().stream(), undo.conflicts().stream()).distinct().toList();
         if (text == null || kept.stream().anyMatch(note -> note.name() == null)) {

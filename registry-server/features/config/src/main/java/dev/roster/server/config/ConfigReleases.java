@@ -429,6 +429,17 @@ public final class ConfigReleases {
     }
 
     /**
+     * Returns a version as a rollback would restore it, with the current secrets and stopped flags.
+     *
+     * @throws ConfigException if there is no such version, or they cannot be kept in it
+     */
+    public Release getRestored(Caller caller, ItemKey item, long version) {
+        ConfigView items = view(caller, item);
+        return ItemUndo.restored(items, items.getRelease(item, version)).orElseThrow(() -> ConfigException
+                .undoConflict("The current secrets cannot be kept in version " + version + " of " + item));
+    }
+
+    /**
      * Lists the versions of an item, newest first, also after the item was deleted.
      *
      * @param limit most versions wanted, 1 or more

@@ -143,6 +143,11 @@ public final class ConfigView {
                 : storedVersion(item, version).filter(release -> release.entry().action() != Action.DELETED);
     }
 
+    /** Returns what is recorded of a version or deletion, without reading its content. */
+    public Optional<ReleaseEntry> findEntry(ItemKey item, long version) {
+        return view.find(ConfigKeys.version(item, version)).map(ReleaseRecord::readEntry);
+    }
+
     /** Returns the item's current version or its deletion; empty if the item never existed. */
     public Optional<ReleaseEntry> findLast(ItemKey item) {
         return view.find(ConfigKeys.head(item))

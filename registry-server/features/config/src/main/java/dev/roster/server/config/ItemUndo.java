@@ -7,6 +7,7 @@ import dev.roster.server.config.edit.SettingsText;
 import dev.roster.server.config.edit.SettingsText.Slot;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.platform.Sha256;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -68,6 +69,30 @@ public final class ItemUndo {
         this.hasReferences = current != null && current.references() != null;
         this.options = options;
         this.valid = valid;
+    }
+
+    /** Returns the finished rollback of an item to a version. */
+    static ItemUndo rollingBack(ConfigView items, Release version, Options options) {
+        ItemUndo undo = new ItemUndo(version.item(), items.findRelease(version.item()).orElse(null), options,
+                text -> text.format().check(text.content(), false).isEmpty());
+        undo.restore(Text.of(version));
+        undo.finish(items);
+        return undo;
+    }
+
+    /** Returns a version with the current secrets and stopped flags; empty if they cannot be kept in it. */
+    public static Optional<Release> restored(ConfigView items, Release version) {
+        ItemUndo undo = rollingBack(items, version, Options.NONE);
+        ReleaseEntry entry = version.entry();
+        return Optional.ofNullable(undo.text).filter(_ -> undo.conflicts.stream().allMatch(note -> note.name != null))
+                .map(text -> text.equals(Text.of(version))
+                        ? version
+                        : items.withReferences(new Release(version.item(),
+                                new ReleaseEntry(entry.version(), entry.action(), text.format, Sha256.hex(text.content),
+                                        entry.restoredVersion(), entry.comment(), entry.publishedAt(),
+                                        entry.publishedBy(), entry.revision()),
+                                text.content)))
+                .filter(release -> items.missingValue(release).isEmpty());
     }
 
     public @Nullable Text text() {

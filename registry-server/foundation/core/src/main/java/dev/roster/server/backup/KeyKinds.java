@@ -23,6 +23,7 @@ public final class KeyKinds {
                 "config/metadata-descriptions/",
                 "config/supplied/", "config/supplied-guard", "config/forecasts/", "config/gray/", "config/pending/",
                 "config/held-steps/", "config/regressions/", "config/bad-versions/", "config/repairs/",
+                "config/starts/", "config/failed-starts/",
                 "config/delivery/",
                 "config/delivery-masked/",
                 "config/delivery-revisions/", "config/delivery-states/", "config/git/source/", "config/git/options/",

@@ -23,7 +23,7 @@ public record ApplicationName(NamespaceName namespace, String name) {
     }
 
     /** Parses {@code namespace:name}. */
-    static ApplicationName parse(String text) {
+    public static ApplicationName parse(String text) {
         int colon = text.indexOf(':');
         if (colon < 0) {
             throw new InvalidArgumentException("application", text, "its namespace and name, such as shop:orders");

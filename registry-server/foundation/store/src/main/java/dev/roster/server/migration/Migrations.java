@@ -29,6 +29,7 @@ public final class Migrations {
 
     /** New in this release. The registry writes instances in their new format only once it may write these. */
     private static final KeyRange REMEMBERED_OVERRIDES = KeyRange.prefix("registry-overrides/");
+    private static final KeyRange FORECASTS = KeyRange.prefix("config/forecasts/");
 
     private Migrations() {}
 
@@ -37,9 +38,10 @@ public final class Migrations {
         return REMEMBERED_OVERRIDES.contains(key) || ALL.stream().anyMatch(migration -> migration.keys().contains(key));
     }
 
-    /** Also knows the one record that keeps its old format unless it has a new field: a rollout policy with a data query. */
+    /** Also knows the records that keep their old format unless they have a new field: a policy's data query, a forecast's requirements. */
     public static boolean hasNewFormat(Key key, Value value) {
-        return hasNewFormat(key) || (ROLLOUT_POLICIES.contains(key) && new ValueReader(value, 3).version() == 3);
+        return hasNewFormat(key) || (ROLLOUT_POLICIES.contains(key) && new ValueReader(value, 3).version() == 3)
+                || (FORECASTS.contains(key) && new ValueReader(value, 2).version() == 2);
     }
 
     /** Returns the value of a record in today's format. */

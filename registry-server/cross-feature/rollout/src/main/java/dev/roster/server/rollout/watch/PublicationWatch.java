@@ -162,7 +162,7 @@ public final class PublicationWatch {
                             "The failures are 4xx statuses, which may be intended");
         }
         Regression regression = new Regression(item, version.version(), service.name(), clock.instant(),
-                judgement.message(), result.undone(), result.obstacle());
+                judgement.message(), result.undone(), result.obstacle(), false);
         Key key = Regression.key(item);
         commit(Compare.unchanged(view, key), Stream.concat(Stream.of(new Operation.PutKey(key, regression.write())),
                 BadVersions.mark(view, item, version.version(), BadVersions.Reason.FAILED).stream())

@@ -4,8 +4,11 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.start.FailedStart;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
+import dev.roster.server.security.ApplicationItems;
+import dev.roster.server.security.ApplicationName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Key;
@@ -19,6 +22,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +30,10 @@ import org.jspecify.annotations.Nullable;
  * {@code config/regressions/<namespace>/<item>}.
  *
  * @param notUndoneBecause null if all of it was undone, or if the namespace has no automatic undo
+ * @param atStart whether it stands for a {@link FailedStart} instead; those are not stored here
  */
 public record Regression(ItemKey item, long version, ServiceName service, Instant at, String evidence, boolean undone,
-        @Nullable String notUndoneBecause) {
+        @Nullable String notUndoneBecause, boolean atStart) {
 
     private static final String PREFIX = "config/regressions/";
     private static final int FORMAT = 1;
@@ -43,6 +48,17 @@ public record Regression(ItemKey item, long version, ServiceName service, Instan
                 .filter(one -> (one.undone || one.isCurrent(view)) && caller.may(Role.READER, one.item.place())
                         && caller.may(Role.READER, one.serviceKey().place()))
                 .sorted(Comparator.comparing(Regression::at).reversed()).toList();
+    }
+
+    /** Returns the failed starts that need attention and that the caller may read, the newest first. */
+    public static Stream<Regression> ofStarts(ReadView view, Caller caller, NamespaceName namespace) {
+        return FailedStart.open(view, namespace).stream().filter(one -> {
+            ApplicationName application = one.setup().application();
+            return ServiceName.isValid(application.name()) && caller.may(Role.READER, one.blame().item().place())
+                    && ApplicationItems.showsClient(caller, one.blame().item().place(), application.name());
+        }).map(one -> new Regression(one.blame().item(), one.version(),
+                new ServiceName(one.setup().application().name()), one.at(),
+                one.evidence(), false, null, true));
     }
 
     static Optional<Regression> find(ReadView view, ItemKey item) {
@@ -73,7 +89,7 @@ public record Regression(ItemKey item, long version, ServiceName service, Instan
         ValueReader reader = new ValueReader(stored.value(), FORMAT);
         Regression regression = new Regression(new ItemKey(new NamespaceName(names[0]), new ItemName(names[1])),
                 reader.number("version"), new ServiceName(reader.text("service")), reader.instant("at"),
-                reader.text("evidence"), reader.flag("undone"), reader.optionalText("notUndoneBecause"));
+                reader.text("evidence"), reader.flag("undone"), reader.optionalText("notUndoneBecause"), false);
         reader.end();
         return regression;
     }

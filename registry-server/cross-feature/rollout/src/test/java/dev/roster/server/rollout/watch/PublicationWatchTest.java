@@ -303,7 +303,7 @@ class PublicationWatchTest {
     @Test
     void readsAndWritesFormat1() {
         Regression regression = new Regression(item("orders"), 2, new ServiceName("o"), Instant.ofEpochSecond(1), "e",
-                true, null);
+                true, null, false);
         Value sample = hex("0104016f020001650100");
 
         assertThat(regression.write()).isEqualTo(sample);

@@ -1,5 +1,6 @@
 package dev.roster.server.api.config;
 
+import dev.roster.api.config.ClientRejection;
 import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.ConfigComparison;
 import dev.roster.api.config.ConfigDifference;
@@ -26,7 +27,9 @@ import dev.roster.server.config.delivery.ItemClients;
 import dev.roster.server.config.delivery.ItemClients.Readers;
 import dev.roster.server.config.effective.DraftReview;
 import dev.roster.server.config.effective.EffectiveConfigs;
+import dev.roster.server.config.effective.MissingProperties;
 import dev.roster.server.config.effective.Target;
+import dev.roster.server.config.spring.SpringName;
 import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -96,9 +99,15 @@ final class DocumentCheckController {
         boolean allReaders = readers.complete() && targets.size() == readers.known().size();
         DraftReview review = effective.reviewDraft(caller, key, document, targets, allReaders).orElse(null);
         ConfigComparison comparison = review == null ? null : EffectiveRecords.comparison(review.comparison(), null);
+        List<ClientRejection> rejections = previews.rejections(caller,
+                Stream.of(new MissingProperties.Document(key, document.format(), document.content())));
+        // A restart is no remedy for a property that it needs.
+        Set<String> missing = rejections.stream().flatMap(one -> Stream.ofNullable(one.missing()))
+                .map(name -> SpringName.of(name).identity()).collect(Collectors.toSet());
         List<String> changed = comparison == null
                 ? List.of()
-                : comparison.differences().stream().map(ConfigDifference::name).toList();
+                : comparison.differences().stream().map(ConfigDifference::name)
+                        .filter(name -> !missing.contains(SpringName.of(name).identity())).toList();
         return new ConfigCheck(result.publishable(),
                 withoutUsed(caller, key, result.findings()).stream().map(DocumentCheckController::finding).toList(),
                 result.hints().stream().map(ConfigRecords::hint).toList(),
@@ -109,8 +118,7 @@ final class DocumentCheckController {
                 review == null ? List.of() : review.uncertainLines(),
                 forecasts.of(caller, key.namespace(), readers.applications(), changed).stream()
                         .map(DocumentCheckController::forecast).toList(),
-                Previews.orNull(previews.rejections(caller,
-                        Stream.of(new Previews.Document(key, document.format(), document.content())))));
+                Previews.orNull(rejections));
     }
 
     /** These supply no metadata, and during a migration they still need the properties of their old clients. */

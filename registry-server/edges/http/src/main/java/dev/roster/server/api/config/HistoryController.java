@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -80,14 +81,21 @@ final class HistoryController {
     @RequiresRole(Role.READER)
     ResponseEntity<ConfigItem> get(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @PathVariable long version, @RequestParam(required = false) @Nullable String secrets,
-            ReadOptions options) {
+            @RequestParam(defaultValue = "false") boolean restored, ReadOptions options) {
         SecretForm wanted = SecretParameter.read(secrets);
         ItemKey key = ConfigController.key(namespace, item);
         if (version < 1) {
             throw ProblemException.invalidArgument("version", version, "the number of a version, 1 or more");
         }
         long revision = fence.await(options.linearizable(), options.minRevision());
-        return shown.answer(HttpStatus.OK, revision, caller, releases.getVersion(caller, key, version), wanted);
+        ResponseEntity<ConfigItem> answer = shown.answer(HttpStatus.OK, revision, caller,
+                restored ? releases.getRestored(caller, key, version) : releases.getVersion(caller, key, version),
+                wanted);
+        // The entity tag stands for the stored text.
+        return restored
+                ? ResponseEntity.ok().headers(answer.getHeaders()).headers(all -> all.remove(HttpHeaders.ETAG))
+                        .body(answer.getBody())
+                : answer;
     }
 
     private static HistoryPage.@Nullable Position position(@Nullable Cursor cursor) {

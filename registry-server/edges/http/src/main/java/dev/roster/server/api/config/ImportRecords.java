@@ -7,6 +7,7 @@ import dev.roster.api.config.ConfigImportRun;
 import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.effective.MissingProperties;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.transfer.ImportError;
 import dev.roster.server.config.transfer.ImportReport;
@@ -26,10 +27,10 @@ final class ImportRecords {
     }
 
     /** Returns the documents that a preview shows. */
-    static Stream<Previews.Document> documents(ImportReport report) {
+    static Stream<MissingProperties.Document> documents(ImportReport report) {
         return report.items().stream().filter(item -> item.outcome() == Outcome.CHANGED).flatMap(item -> Stream
                 .ofNullable(report.documents().get(item.name()))
-                .map(documents -> new Previews.Document(
+                .map(documents -> new MissingProperties.Document(
                         new ItemKey(report.namespace(), new ItemName(Objects.requireNonNull(item.name()))),
                         Objects.requireNonNull(item.format()), documents.after())));
     }

@@ -5,7 +5,9 @@ import dev.roster.api.config.ForecastRequest;
 import dev.roster.api.config.MetadataManifestRequest;
 import dev.roster.api.config.MetadataPolicyRequest;
 import dev.roster.api.config.MissingMetadata;
+import dev.roster.api.config.StartRequirements;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.check.Forecast;
 import dev.roster.server.config.check.Forecasts;
 import dev.roster.server.config.check.MetadataSupply;
@@ -90,7 +92,7 @@ final class MetadataSupplyController {
         }
         Forecast forecast = new Forecast(groups.stream()
                 .map(one -> new Forecast.Group(Forecast.State.valueOf(one.state().name()), one.detail(), one.names()))
-                .toList());
+                .toList(), needs(request.requirements()));
         return translated(noContent(() -> forecasts.report(caller, name(namespace, application), forecast)));
     }
 
@@ -111,6 +113,20 @@ final class MetadataSupplyController {
     @Audited("config.remove-supplied-metadata")
     ResponseEntity<Void> remove(Caller caller, @PathVariable String namespace, @PathVariable String application) {
         return translated(noContent(() -> supply.remove(caller, name(namespace, application))));
+    }
+
+    private static Forecast.@Nullable Needs needs(@Nullable StartRequirements sent) {
+        if (sent == null) {
+            return null;
+        }
+        if (sent.properties() == null || sent.properties().stream().anyMatch(Objects::isNull)) {
+            throw ProblemException.invalidArgument("requirements", null, "a list of properties");
+        }
+        return new Forecast.Needs(
+                StartController.texts("items", sent.items()).stream().map(item -> ItemKey.parse(item).toString())
+                        .toList(),
+                StartController.texts("profiles", sent.profiles()), sent.properties().stream()
+                        .map(one -> new Forecast.Required(one.name(), one.by(), one.through())).toList());
     }
 
     private static ApplicationName name(String namespace, String application) {

@@ -8,11 +8,15 @@ import dev.roster.server.config.ItemDifference;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.delivery.ItemClients;
-import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.effective.MissingProperties;
+import dev.roster.server.config.effective.MissingProperties.Document;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.security.Caller;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -22,16 +26,16 @@ import org.springframework.stereotype.Component;
 final class Previews {
 
     private static final int MAX_SHOWN_CHARACTERS = 512 * 1024;
+    private static final int MAX_MISSING = 20;
 
     private final ItemClients clients;
     private final ConfigChecks checks;
+    private final MissingProperties missing;
 
-    /** A document that is about to be published, with its secrets masked, marked or encrypted. */
-    record Document(ItemKey item, DocumentFormat format, String content) {}
-
-    Previews(ItemClients clients, ConfigChecks checks) {
+    Previews(ItemClients clients, ConfigChecks checks, MissingProperties missing) {
         this.clients = clients;
         this.checks = checks;
+        this.missing = missing;
     }
 
     static List<PreviewedChange> changes(List<ItemDifference> changes) {
@@ -49,37 +53,48 @@ final class Previews {
     }
 
     List<ClientRejection> rejections(Caller caller, List<ItemDifference> changes) {
-        return rejections(caller, changes.stream().flatMap(
-                change -> Stream.ofNullable(change.after())
-                        .map(after -> new Document(change.item(), change.format(), after))));
+        return rejections(caller, changes.stream().map(change -> new Document(change.item(), change.format(),
+                Objects.requireNonNullElse(change.after(), ""))));
     }
 
+    /** @param documents with their secrets masked, marked or encrypted */
     List<ClientRejection> rejections(Caller caller, Stream<Document> documents) {
-        return documents.limit(ChangePlan.MAX_CHANGES)
-                .flatMap(document -> Stream.concat(bySecrets(caller, document), byTypes(caller, document))).toList();
+        Map<ItemKey, Document> change = new LinkedHashMap<>();
+        documents.forEach(document -> change.put(document.item(), document));
+        return change.values().stream().limit(ChangePlan.MAX_CHANGES).flatMap(document -> Stream.concat(
+                bySecrets(caller, document),
+                clients.byApplication(caller, document.item()).entrySet().stream()
+                        .flatMap(one -> byApplication(caller, document, one.getKey(), one.getValue(), change))))
+                .toList();
     }
 
     private Stream<ClientRejection> bySecrets(Caller caller, Document document) {
-        String content = document.content;
+        String content = document.content();
         if (SecretText.count(content) == 0 && !content.contains(SecretText.MASK)) {
             return Stream.empty();
         }
-        return clients.withoutSecrets(caller, document.item).entrySet().stream()
-                .map(one -> new ClientRejection(document.item.name().value(),
+        return clients.withoutSecrets(caller, document.item()).entrySet().stream()
+                .map(one -> new ClientRejection(document.item().name().value(),
                         one.getKey().isEmpty() ? null : one.getKey(),
                         one.getValue(),
                         "The document has a secret, and their token may not read the secrets of namespace "
-                                + document.item.namespace()));
+                                + document.item().namespace(),
+                        null));
     }
 
-    private Stream<ClientRejection> byTypes(Caller caller, Document document) {
-        return clients.byApplication(caller, document.item).entrySet().stream()
-                .flatMap(one -> checks
-                        .firstWrongType(caller, document.item.namespace(), one.getKey(), document.format,
-                                document.content)
-                        .map(finding -> new ClientRejection(document.item.name().value(), one.getKey(), one.getValue(),
-                                "Line " + finding.line() + ": " + finding.problem()))
-                        .stream());
+    private Stream<ClientRejection> byApplication(Caller caller, Document document, String application, int count,
+            Map<ItemKey, Document> change) {
+        ItemKey item = document.item();
+        return Stream.concat(
+                checks.firstWrongType(caller, item.namespace(), application, document.format(), document.content())
+                        .map(finding -> new ClientRejection(item.name().value(), application, count,
+                                "Line " + finding.line() + ": " + finding.problem(), null))
+                        .stream(),
+                missing.find(caller, application, item, change).stream().limit(MAX_MISSING)
+                        .map(one -> new ClientRejection(item.name().value(), application, count,
+                                "New instances will not start without " + one.name() + ", which is required by "
+                                        + one.by() + (one.through() == null ? "" : " through " + one.through()),
+                                one.name())));
     }
 
     /** Released clients know no list of rejections, so an empty one is left out. */

@@ -10,6 +10,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet.About;
+import dev.roster.server.config.effective.MissingProperties;
 import dev.roster.server.config.effective.Target;
 import dev.roster.server.config.promotion.Differences;
 import dev.roster.server.config.promotion.Promoted;
@@ -99,7 +100,7 @@ final class PromotionController {
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(fence.current()))
                 .body(PromotionRecords.result(promoted, previews.rejections(caller, promoted.drafts().stream()
                         .flatMap(draft -> Stream.ofNullable(draft.after())
-                                .map(after -> new Previews.Document(new ItemKey(route.to(), draft.item()),
+                                .map(after -> new MissingProperties.Document(new ItemKey(route.to(), draft.item()),
                                         draft.format(), after))))));
     }
 

@@ -122,7 +122,7 @@ final class OverviewController {
 
     static ChangeRegression regression(Regression one) {
         return new ChangeRegression(one.item().name().value(), one.version(), one.service().value(), one.at(),
-                one.evidence(), one.undone(), one.notUndoneBecause());
+                one.evidence(), one.undone(), one.notUndoneBecause(), one.atStart());
     }
 
     static ExpiringToken token(TokenExpiries.Expiry expiry) {

@@ -226,7 +226,7 @@ public final class EffectiveConfigs {
     }
 
     /** Has no hash, so its parsed form is not cached. */
-    private static Release unpublished(ItemKey item, DocumentFormat format, String content) {
+    static Release unpublished(ItemKey item, DocumentFormat format, String content) {
         return new Release(item, new ReleaseEntry(0, Action.PUBLISHED, format, "", null, null, Instant.EPOCH, "", 0),
                 content);
     }

@@ -10,11 +10,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What one instance of an application expects a change of each property to do. */
-public record Forecast(List<Group> groups) {
-    private static final int VERSION = 1;
+/**
+ * What one instance of an application expects a change of each property to do.
+ *
+ * @param needs null if it has not reported them
+ */
+public record Forecast(List<Group> groups, @Nullable Needs needs) {
+    private static final int VERSION = 2;
+    private static final int MAX_ITEMS = 100;
+    private static final int MAX_REQUIRED = 500;
     private static final int MAX_NAMES = 5_000;
     private static final int MAX_CHARACTERS = 250_000;
     private static final int MAX_TEXT = 500;
@@ -29,6 +36,32 @@ public record Forecast(List<Group> groups) {
 
     /** Properties with the same outcome. A name that ends in {@code .*} stands for all below it. */
     public record Group(State state, @Nullable String detail, List<String> names) {}
+
+    /**
+     * What the items must provide for a start.
+     *
+     * @param items as {@code namespace/item}; later ones take precedence
+     */
+    public record Needs(List<String> items, List<String> profiles, List<Required> properties) {
+
+        /** Rejects what is beyond the limits with {@link InvalidArgumentException}. */
+        public Needs {
+            if (items.size() > MAX_ITEMS || profiles.size() > MAX_ITEMS || properties.size() > MAX_REQUIRED) {
+                throw new InvalidArgumentException("requirements", properties.size() + " properties",
+                        "at most " + MAX_REQUIRED + " properties, and " + MAX_ITEMS + " items and profiles");
+            }
+            Stream.of(items.stream(), profiles.stream(), properties.stream().flatMap(
+                    one -> Stream.concat(Stream.of(one.name, one.by), Stream.ofNullable(one.through))))
+                    .flatMap(texts -> texts).forEach(text -> length("requirements", text));
+        }
+    }
+
+    /**
+     * A property that a start needs.
+     *
+     * @param through the property whose placeholder names it; null if it is needed in any case
+     */
+    public record Required(String name, String by, @Nullable String through) {}
 
     /** Rejects a forecast beyond the limits with {@link InvalidArgumentException}. */
     public Forecast {
@@ -79,9 +112,17 @@ public record Forecast(List<Group> groups) {
     }
 
     byte[] write() {
-        ValueWriter writer = new ValueWriter(VERSION).count(groups.size());
+        ValueWriter writer = new ValueWriter(format()).count(groups.size());
         groups.forEach(group -> writer.choice(group.state).optionalText(group.detail).texts(group.names));
+        if (needs != null) {
+            writer.texts(needs.items).texts(needs.profiles).count(needs.properties.size());
+            needs.properties.forEach(one -> writer.text(one.name).text(one.by).optionalText(one.through));
+        }
         return writer.toBytes();
+    }
+
+    int format() {
+        return needs == null ? 1 : VERSION;
     }
 
     static Forecast read(byte[] bytes) {
@@ -91,6 +132,15 @@ public record Forecast(List<Group> groups) {
             groups.add(new Group(reader.choice("state", State.class), reader.optionalText("detail"),
                     reader.texts("names")));
         }
-        return new Forecast(groups);
+        if (reader.version() == 1) {
+            return new Forecast(groups, null);
+        }
+        List<String> items = reader.texts("items");
+        List<String> profiles = reader.texts("profiles");
+        List<Required> required = new ArrayList<>();
+        for (int left = reader.count("required"); left > 0; left--) {
+            required.add(new Required(reader.text("name"), reader.text("by"), reader.optionalText("through")));
+        }
+        return new Forecast(groups, new Needs(items, profiles, required));
     }
 }

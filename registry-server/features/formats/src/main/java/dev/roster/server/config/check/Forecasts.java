@@ -25,11 +25,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +47,8 @@ public final class Forecasts {
     static final Duration RENEWAL = Duration.ofMinutes(5);
     static final int MAX_OF_APPLICATION = 8;
 
-    private static final int VERSION = 1;
+    /** A record has the format number of its forecast. */
+    private static final int VERSION = 2;
     private static final long NAMESPACE_QUOTA = 8 << 20;
     private static final long CLUSTER_QUOTA = 32 << 20;
 
@@ -84,7 +89,8 @@ public final class Forecasts {
         }
         try {
             write(application, key,
-                    Compressed.of(content).write(new ValueWriter(VERSION).instant(clock.instant())).toValue());
+                    Compressed.of(content).write(new ValueWriter(forecast.format()).instant(clock.instant()))
+                            .toValue());
         } finally {
             writers.release();
         }
@@ -154,16 +160,30 @@ public final class Forecasts {
         return expected;
     }
 
-    private List<Compressed> current(ReadView view, KeyRange range) {
-        List<Compressed> current = new ArrayList<>();
-        view.scan(range, stored -> {
-            ValueReader reader = new ValueReader(stored.value(), VERSION);
-            if (clock.instant().isBefore(reader.instant("reportedAt").plus(LIFETIME))) {
-                current.add(Compressed.read(reader));
+    /**
+     * Returns what new instances of an application need. For the same items and profiles, the newest forecast is that of the
+     * newest build; those of replaced builds stay for some minutes.
+     */
+    public Collection<Forecast.Needs> needs(Caller caller, NamespaceName namespace, String application) {
+        Map<List<List<String>>, Forecast.Needs> newest = new LinkedHashMap<>();
+        if (caller.may(Role.READER, AccessScope.of(AccessScope.Kind.ITEMS, namespace, application))) {
+            for (Compressed one : current(store.view(), CheckKeys.forecasts(namespace, application))) {
+                Optional.ofNullable(Forecast.read(one.inflate()).needs())
+                        .ifPresent(needs -> newest.put(List.of(needs.items(), needs.profiles()), needs));
             }
-            return true;
-        });
-        return current;
+        }
+        return newest.values();
+    }
+
+    /** Returns the forecasts that have not expired, the oldest first. */
+    private List<Compressed> current(ReadView view, KeyRange range) {
+        return view.read(range, Integer.MAX_VALUE).keys().stream().sorted(Comparator.comparing(KeyValue::created))
+                .flatMap(stored -> {
+                    ValueReader reader = new ValueReader(stored.value(), VERSION);
+                    return clock.instant().isBefore(reader.instant("reportedAt").plus(LIFETIME))
+                            ? Stream.of(Compressed.read(reader))
+                            : Stream.empty();
+                }).toList();
     }
 
     /** An instance that does not use a property has no say. */

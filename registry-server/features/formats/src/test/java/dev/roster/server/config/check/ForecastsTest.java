@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.check.Forecast.Group;
+import dev.roster.server.config.check.Forecast.Needs;
+import dev.roster.server.config.check.Forecast.Required;
 import dev.roster.server.config.check.Forecast.State;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
@@ -35,7 +37,7 @@ class ForecastsTest {
     private final Forecasts forecasts = new Forecasts(local.store, local.clock);
 
     private static Forecast forecast(State state, String... names) {
-        return new Forecast(List.of(new Group(state, null, List.of(names))));
+        return new Forecast(List.of(new Group(state, null, List.of(names))), null);
     }
 
     private void report(String application, State state, String... names) {
@@ -140,5 +142,21 @@ class ForecastsTest {
                 Txn.of(new PutKey(Key.of("config/forecasts/default/orders/0"), Value.of(sample), LeaseId.NONE))));
 
         assertThat(expected(APPLICATION, "a")).containsExactly("a IN_EFFECT");
+    }
+
+    @Test
+    void readsTheSecondFormatAndTakesTheNeedsOfTheNewestBuild() {
+        Needs needs = new Needs(List.of("default/orders"), List.of("eu"), List.of(new Required("a", "bean", "b")));
+        Needs none = new Needs(needs.items(), needs.profiles(), List.of());
+        byte[] sample = HexFormat.of().parseHex(
+                "0280bbef970d004229789c636260e44b494d4b2ccd29d1cf2f4a492d2a66644a2d65644c64494a4dcc63644c020097e608f3");
+        Outcome.await(local.store.commit(
+                Txn.of(new PutKey(Key.of("config/forecasts/default/orders/0"), Value.of(sample), LeaseId.NONE))));
+        assertThat(forecasts.needs(APPLICATION, NamespaceName.DEFAULT, "orders")).containsExactly(needs);
+
+        forecasts.report(APPLICATION, new ApplicationName(NamespaceName.DEFAULT, "orders"),
+                new Forecast(List.of(), none));
+
+        assertThat(forecasts.needs(APPLICATION, NamespaceName.DEFAULT, "orders")).containsExactly(none);
     }
 }
