@@ -64,6 +64,9 @@ public final class ConfigReporter implements AutoCloseable {
          * Returns the report for each namespace, by name. The server rejects a report of more than 100 items entirely.
          */
         Map<String, DeliveryReportRequest> reports();
+
+        /** Called after each look at the reports, for what else the program has to tell the server. May throw. */
+        default void afterReports() {}
     }
 
     private record Told(DeliveryReportRequest report, Instant until) {}
@@ -131,6 +134,7 @@ public final class ConfigReporter implements AutoCloseable {
         }
         try {
             source.reports().forEach(this::tell);
+            source.afterReports();
         } catch (RuntimeException e) {
             LOG.debug("Could not determine the configuration status", e);
         }

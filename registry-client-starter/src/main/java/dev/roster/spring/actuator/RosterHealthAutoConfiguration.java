@@ -2,6 +2,7 @@ package dev.roster.spring.actuator;
 
 import dev.roster.client.RosterClient;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
+import dev.roster.spring.config.load.ImportedItems;
 import dev.roster.spring.registration.RosterRegistrationAutoConfiguration;
 import dev.roster.spring.registration.RosterServiceRegistry;
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,8 +28,9 @@ public final class RosterHealthAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(name = "rosterHealthIndicator")
-        HealthIndicator rosterHealthIndicator(RosterClient client, ObjectProvider<RosterServiceRegistry> registries) {
-            return new RosterHealthIndicator(client, registries.stream().toList());
+        HealthIndicator rosterHealthIndicator(RosterClient client, ObjectProvider<RosterServiceRegistry> registries,
+                ObjectProvider<ImportedItems> items) {
+            return new RosterHealthIndicator(client, registries.stream().toList(), items.getIfUnique());
         }
     }
 }

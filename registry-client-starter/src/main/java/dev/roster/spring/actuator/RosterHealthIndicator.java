@@ -5,10 +5,12 @@ import dev.roster.client.RosterClient;
 import dev.roster.client.RosterException;
 import dev.roster.client.TokenStatus;
 import dev.roster.client.WatchStatus;
+import dev.roster.spring.config.load.ImportedItems;
 import dev.roster.spring.registration.RegistrationState;
 import dev.roster.spring.registration.RosterRegistration;
 import dev.roster.spring.registration.RosterServiceRegistry;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
@@ -19,8 +21,10 @@ import org.springframework.boot.health.contributor.Health;
 final class RosterHealthIndicator extends AbstractHealthIndicator {
     private final RosterClient client;
     private final List<RosterServiceRegistry> registries;
+    private final @Nullable ImportedItems items;
 
-    RosterHealthIndicator(RosterClient client, List<RosterServiceRegistry> registries) {
+    RosterHealthIndicator(RosterClient client, List<RosterServiceRegistry> registries, @Nullable ImportedItems items) {
+        this.items = items;
         this.client = client;
         this.registries = registries;
     }
@@ -37,6 +41,10 @@ final class RosterHealthIndicator extends AbstractHealthIndicator {
         if (failure != null) {
             builder.unknown().withDetail("since", stream.since().toString()).withDetail("reason",
                     String.valueOf(failure.getMessage()));
+        }
+        if (items != null) {
+            items.imports().forEach(item -> item.startNote()
+                    .ifPresent(note -> builder.withDetail("config/" + item.name().shownIn(items.namespace()), note)));
         }
         client.tokenStatus().ifPresent(token -> report(token, builder));
         for (RosterServiceRegistry registry : registries) {

@@ -9,6 +9,7 @@ import dev.roster.spring.config.live.RefreshObserver;
 import dev.roster.spring.config.live.StagedEnvironment;
 import dev.roster.spring.config.load.ImportedItems;
 import dev.roster.spring.config.load.ItemDecoders;
+import dev.roster.spring.config.load.ItemSources;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,7 @@ import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
 /**
@@ -66,6 +68,18 @@ final class ConfigRefresh {
      */
     synchronized Set<String> ofEverything(Runnable springCloudsUpdate, boolean scoped) {
         return refresh(springCloudsUpdate, scoped);
+    }
+
+    /** Runs a task that sees the environment without any item. No other thread does. */
+    synchronized void withoutItems(Runnable task) {
+        StagedEnvironment.Change sources = environment.begin();
+        try {
+            MutablePropertySources staged = context.getEnvironment().getPropertySources();
+            staged.stream().filter(ItemSources::isOfItem).toList().forEach(item -> staged.remove(item.getName()));
+            task.run();
+        } finally {
+            sources.undo();
+        }
     }
 
     private Set<String> refresh(@Nullable Runnable springCloudsUpdate, boolean scoped) {

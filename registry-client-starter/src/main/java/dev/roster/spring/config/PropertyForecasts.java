@@ -136,7 +136,9 @@ public final class PropertyForecasts {
                 }
             }
         });
-        return new Computed(inputs, spellings, Set.copyOf(effects), grouped(uses));
+        return new Computed(inputs, spellings, Set.copyOf(effects),
+                new ForecastRequest(grouped(uses),
+                        betweenRefreshes(() -> new RequiredProperties(context, refresher)).find()));
     }
 
     /** Holds the lock of refreshes for one step, so that a refresh need not wait for the whole forecast. */
@@ -163,7 +165,7 @@ public final class PropertyForecasts {
     }
 
     /** Leaves out the last properties if they exceed the server's limit. */
-    private static ForecastRequest grouped(Map<String, PropertyUse> uses) {
+    private static List<ForecastGroup> grouped(Map<String, PropertyUse> uses) {
         Map<PropertyUse, List<String>> groups = new LinkedHashMap<>();
         int left = ForecastRequest.MAX_CHARACTERS;
         for (Map.Entry<String, PropertyUse> entry : uses.entrySet()) {
@@ -177,8 +179,8 @@ public final class PropertyForecasts {
             }
             groups.computeIfAbsent(group, key -> new ArrayList<>()).add(entry.getKey());
         }
-        return new ForecastRequest(groups.entrySet().stream()
+        return groups.entrySet().stream()
                 .map(group -> new ForecastGroup(group.getKey().state(), group.getKey().detail(), group.getValue()))
-                .toList());
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.spring.config;
 
+import dev.roster.api.config.PropertyState;
 import dev.roster.spring.client.ApplicationThreads;
 import dev.roster.spring.client.PrivateExecutor;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
@@ -84,9 +85,12 @@ public final class RosterConfigAutoConfiguration {
     /** Only with Roster's refresher, which keeps them up to date. The application's own clock may stand still. */
     @Bean
     @ConditionalOnMissingBean(ContextRefresher.class)
-    PropertyStates rosterPropertyStates(ConfigurableApplicationContext context,
+    PropertyStates rosterPropertyStates(ConfigurableApplicationContext context, ImportedItems source,
             ConfigurationPropertiesRebinder rebinder, @Qualifier("rosterClock") ObjectProvider<InstantSource> clock) {
-        return new PropertyStates(context, rebinder, clock.getIfAvailable(InstantSource::system));
+        PropertyStates states = new PropertyStates(context, rebinder, clock.getIfAvailable(InstantSource::system));
+        source.findRestartsBy(
+                item -> states.of(item).stream().anyMatch(one -> one.state() == PropertyState.NEEDS_RESTART));
+        return states;
     }
 
     @Bean

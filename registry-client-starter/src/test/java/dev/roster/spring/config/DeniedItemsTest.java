@@ -12,6 +12,8 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -48,25 +50,26 @@ class DeniedItemsTest {
     }
 
     @Test
-    void startsWithWhatItMayReadAndLoadsTheRestWhenItIsGranted(CapturedOutput output) {
-        roster.deny("application-prod", true).deny("orders-prod", true);
+    void startsWithItsCopiesOfDeniedItemsAndRefreshesThemWhenTheyAreGranted(CapturedOutput output) {
+        run("roster:").close();
+        int callsBefore = roster.calls().size();
+        roster.deny("application-prod", true).deny("orders-prod", true).publish("orders-prod", "d: later");
 
         Environment environment = run("optional:roster:").getEnvironment();
 
-        assertThat(values(environment)).isEqualTo("shared shared own own");
-        assertThat(output).contains("Roster denies access to configuration 'orders-prod'", GRANT,
-                "Roster denies access to configuration 'application-prod'").doesNotContain("Roster is unreachable");
+        assertThat(values(environment)).isEqualTo("shared shared-prod own own-prod");
+        assertThat(output).contains(GRANT).doesNotContain("Roster is unreachable");
         soon(() -> assertThat(roster.instanceJson("orders", "one"))
                 .contains("\"roster.config.denied\":\"application-prod,orders-prod\""));
         soon(() -> assertThat(roster.reports()).isNotEmpty());
         roster.publish("application", "a: changed\nb: shared\nc: shared");
-        soon(() -> assertThat(values(environment)).isEqualTo("changed shared own own"));
+        soon(() -> assertThat(values(environment)).isEqualTo("changed shared-prod own own-prod"));
 
         roster.deny("application-prod", false).deny("orders-prod", false);
-
-        soon(() -> assertThat(values(environment)).isEqualTo("changed shared-prod own own-prod"));
+        soon(() -> assertThat(values(environment)).isEqualTo("changed shared-prod own later"));
         soon(() -> assertThat(roster.instanceJson("orders", "one")).doesNotContain("roster.config.denied"));
-        assertThat(roster.calls()).noneMatch(call -> call.startsWith("DELETE") || call.endsWith("/drain"));
+        assertThat(roster.calls().stream().skip(callsBefore))
+                .noneMatch(call -> call.startsWith("DELETE") || call.endsWith("/drain"));
     }
 
     @Test
@@ -86,11 +89,12 @@ class DeniedItemsTest {
         assertThat(output).contains("is the last good copy, version 1", GRANT);
     }
 
-    @Test
-    void doesNotStartWithoutARequiredItemAndNamesTheGrant(CapturedOutput output) {
+    @ParameterizedTest
+    @ValueSource(strings = {"roster:", "optional:roster:", "optional:roster:orders-prod"})
+    void doesNotStartWithoutADeniedItemAndNamesTheGrant(String location, CapturedOutput output) {
         roster.deny("orders-prod", true);
 
-        assertThatThrownBy(() -> run("roster:")).hasMessageContaining("configuration 'orders-prod'");
+        assertThatThrownBy(() -> run(location)).hasMessageContaining("configuration 'orders-prod'");
 
         assertThat(output.getAll().substring(output.getAll().indexOf("Action:"))).contains(GRANT);
     }

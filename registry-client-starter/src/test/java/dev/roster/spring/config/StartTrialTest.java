@@ -235,20 +235,18 @@ class StartTrialTest {
     }
 
     @Test
-    void startsWithTheVersionOfTheLastStartWhenTheCopyFailsWithoutRoster(CapturedOutput output) {
+    void keepsTheVersionOfTheLastStartAsItsCopyWhileAValueNeedsARestart(CapturedOutput output) {
         refreshAndStop("vault: locked\nextra: true", "vault: locked\nnote: newest");
         roster.leave();
-        assertThatThrownBy(this::run).hasRootCauseMessage("locked");
 
-        try (ConfigurableApplicationContext context = run()) {
-            assertThat(context.getBean(Vault.class).state()).isEqualTo("open");
-            assertThat(output).contains("last good copy, version 1: the previous start failed with it");
-            await().atMost(SOON).until(() -> report(context, "orders").applied() == 3);
-            assertThat(context.getEnvironment().getProperty("note")).isEqualTo("newest");
+        for (int start = 0; start < 2; start++) {
+            try (ConfigurableApplicationContext context = run()) {
+                assertThat(context.getBean(Vault.class).state()).isEqualTo("open");
+                assertThat(output).contains("last good copy, version 1: no start has tried it");
+                await().atMost(SOON).until(() -> report(context, "orders").applied() == 3);
+                assertThat(context.getEnvironment().getProperty("note")).isEqualTo("newest");
+            }
         }
-
-        assertThatThrownBy(this::run).hasRootCauseMessage("locked");
-        assertThat(run().getBean(Vault.class).state()).isEqualTo("open");
     }
 
     @Test
@@ -272,11 +270,23 @@ class StartTrialTest {
     }
 
     @Test
-    void keepsFailingWhileRosterCanDeliverAFix() {
+    void triesAValueThatNeedsARestartAndFallsBackAtTheNextStart() {
         refreshAndStop("vault: locked");
 
         assertThatThrownBy(this::run).hasRootCauseMessage("locked");
-        assertThatThrownBy(this::run).hasRootCauseMessage("locked");
+        assertThat(run().getBean(Vault.class).state()).isEqualTo("open");
+    }
+
+    @Test
+    void doesNotServeWithTheBeansThatARejectedVersionHasChosen() {
+        run().close();
+        roster.publish("orders", "limits.max-amount: many\nextra: true");
+
+        assertThatThrownBy(this::run).hasStackTraceContaining("has already decided which beans exist");
+
+        ConfigurableApplicationContext context = run();
+        assertRunsOnTheCopy(context);
+        assertThat(context.containsBean("extra")).isFalse();
     }
 
     @Test

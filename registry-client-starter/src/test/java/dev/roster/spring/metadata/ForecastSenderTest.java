@@ -22,7 +22,7 @@ class ForecastSenderTest {
 
     private static long minutesAfter(int status) {
         List<Duration> pauses = new ArrayList<>();
-        new ForecastSender(() -> new ForecastRequest(List.of()), forecast -> {
+        new ForecastSender(() -> new ForecastRequest(List.of(), null), forecast -> {
             throw new RosterRejectedException(new Problem(URI.create("about:blank"), "", status, "", "", "", null,
                     null, List.of(), null, null, null));
         }, time -> pauses.add(time) && pauses.size() < 2, new Random(1)).run();

@@ -119,7 +119,7 @@ public record DefinedBean(String name, Class<?> type, BeanDefinition definition,
     }
 
     /** Returns whether every start creates this bean. */
-    boolean isEager() {
+    public boolean isEager() {
         return !definition.isLazyInit() && (definition.isSingleton() || isRefreshScoped());
     }
 }

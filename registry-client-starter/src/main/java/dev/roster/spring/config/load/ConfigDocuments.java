@@ -2,17 +2,23 @@ package dev.roster.spring.config.load;
 
 import dev.roster.api.config.ConfigItem;
 import dev.roster.internal.JsonAsYaml;
+import dev.roster.spring.config.ItemName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
@@ -53,6 +59,27 @@ final class ConfigDocuments {
             throw new RosterConfigInvalidException(item, e);
         }
         return sources.isEmpty() ? List.of(new MapPropertySource(name, Map.of())) : sources;
+    }
+
+    /** Returns the properties in which the active documents of two versions differ; null stands for no item. */
+    static List<PropertyChange> changes(ItemName name, @Nullable ConfigItem before, @Nullable ConfigItem after,
+            ConfigurableEnvironment environment) {
+        Map<String, String> old = values(before, environment);
+        Map<String, String> next = values(after, environment);
+        return Stream.concat(next.keySet().stream(), old.keySet().stream()).distinct()
+                .filter(property -> !Objects.equals(old.get(property), next.get(property)))
+                .map(property -> new PropertyChange(name, property, old.get(property), next.get(property))).toList();
+    }
+
+    private static Map<String, String> values(@Nullable ConfigItem item, ConfigurableEnvironment environment) {
+        Map<String, String> values = new LinkedHashMap<>();
+        if (item != null) {
+            for (PropertySource<?> document : DocumentActivation.active(item, parse(item.name(), item), environment)) {
+                Stream.of(((EnumerablePropertySource<?>) document).getPropertyNames())
+                        .forEach(name -> values.putIfAbsent(name, String.valueOf(document.getProperty(name))));
+            }
+        }
+        return values;
     }
 
     static boolean isMasked(ConfigItem item) {

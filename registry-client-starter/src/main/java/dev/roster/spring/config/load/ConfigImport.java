@@ -5,25 +5,27 @@ import dev.roster.api.watch.ConfigState;
 import dev.roster.client.ImportedConfig;
 import dev.roster.client.RosterException;
 import dev.roster.client.RosterRejectedException;
-import dev.roster.client.Watched.Origin;
 import dev.roster.spring.config.ItemName;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.config.RosterConfigSource.Report;
 import dev.roster.spring.config.binding.PropertyNames;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** One imported item: the version that was loaded, the one in use, and the one that was rejected. Thread-safe. */
 public final class ConfigImport {
     private final ItemName name;
     private final ImportedConfig watched;
     private final LongFunction<ConfigItem> versions;
+    private final LongFunction<ConfigItem> restoredVersions;
     private boolean known;
-    private boolean loadedFromCopy;
     private @Nullable ConfigItem loaded;
     private @Nullable ConfigItem applied;
     private Version seen = Version.NONE;
@@ -42,6 +44,24 @@ public final class ConfigImport {
     private volatile boolean hasRejection;
     private List<ConfigImport> companions = List.of();
 
+    /** What other instances have run with, by the server's advice. It goes before the last good copy. */
+    private final Map<Fallback, ConfigState> offered = new EnumMap<>(Fallback.class);
+    /** Whether the applied version is one of those, with the current secrets in it. */
+    private volatile boolean usesOffer;
+    /** The version to refresh to if the current one is rejected, after a start with an older one. */
+    private @Nullable ConfigItem catchUp;
+    /** The version that the application has started with; negative if that is not known. */
+    private long startedVersion = -1;
+    private @Nullable String startNote;
+
+    /** The earlier versions that a start can use. */
+    public enum Fallback {
+        /** The last that a start or a refresh has accepted. */
+        ACCEPTED,
+        /** The last that a start has succeeded with, which proves the values that are read only once. */
+        STARTED
+    }
+
     /** Identifies the content of an item that may not exist. A rotation keeps the number and changes the hash. */
     private record Version(long number, String hash) {
         private static final Version NONE = new Version(0, "");
@@ -51,8 +71,10 @@ public final class ConfigImport {
         }
     }
 
-    ConfigImport(ItemName name, ImportedConfig watched, LongFunction<ConfigItem> versions) {
+    ConfigImport(ItemName name, ImportedConfig watched, LongFunction<ConfigItem> versions,
+            LongFunction<ConfigItem> restoredVersions) {
         this.versions = versions;
+        this.restoredVersions = restoredVersions;
         this.name = name;
         this.watched = watched;
     }
@@ -72,8 +94,8 @@ public final class ConfigImport {
      */
     synchronized @Nullable ConfigItem take(@Nullable ConfigState state) {
         known = state != null;
-        loadedFromCopy = watched.origin() == Origin.LAST_GOOD;
         ConfigItem current = state == null ? null : state.item();
+        startNote = publication(current).equals(seenPublication) ? startNote : null;
         seen = Version.of(current);
         seenRevision = current == null ? 0 : current.revision();
         seenPublication = publication(current);
@@ -137,11 +159,11 @@ public final class ConfigImport {
     /** Returns the same item if the server no longer gives that version in full, and nothing if it is unreachable. */
     private Optional<ConfigItem> readAgain(ConfigItem item) {
         try {
-            ConfigItem read = versions.apply(item.version());
+            ConfigItem read = (usesOffer ? restoredVersions : versions).apply(item.version());
             return Optional
                     .of(publication(read).equals(publication(item)) && !ConfigDocuments.isMasked(read) ? read : item);
         } catch (RosterRejectedException e) {
-            return Set.of(403, 404).contains(e.problem().status()) ? Optional.of(item) : Optional.empty();
+            return Set.of(403, 404, 409).contains(e.problem().status()) ? Optional.of(item) : Optional.empty();
         } catch (RosterException e) {
             return Optional.empty();
         }
@@ -188,7 +210,11 @@ public final class ConfigImport {
         long copy = loadedVersion();
         return (seen.number() == 0 ? "The deletion" : "Version " + seen.number()) + " of " + name
                 + " is rejected, the application "
-                + (copy == 0 ? "starts without the item, as before" : "starts with the last good copy, version " + copy)
+                + (copy == 0
+                        ? "starts without the item, as before"
+                        : (usesOffer
+                                ? "starts with what other instances have run, version "
+                                : "starts with the last good copy, version ") + copy)
                 + ": " + why;
     }
 
@@ -199,6 +225,8 @@ public final class ConfigImport {
     synchronized void accept() {
         if (!seen.equals(rejected) || Version.of(loaded).equals(rejected)) {
             forgetRejection();
+            usesOffer = false;
+            catchUp = null;
         }
         applied = loaded;
     }
@@ -230,31 +258,83 @@ public final class ConfigImport {
         }
     }
 
-    /** Returns whether there is a last good copy of another version than the loaded one. */
-    public synchronized boolean canFallBack() {
+    synchronized void offer(@Nullable ConfigState accepted, @Nullable ConfigState started) {
+        offered.compute(Fallback.ACCEPTED, (kind, before) -> accepted);
+        offered.compute(Fallback.STARTED, (kind, before) -> started);
+    }
+
+    private Optional<ConfigState> earlier(Fallback kind) {
+        return Optional.ofNullable(offered.get(kind))
+                .or(() -> watched.lastStarted().filter(copy -> kind == Fallback.STARTED)).or(watched::lastGood);
+    }
+
+    /** Returns whether the earlier version is another than the loaded one. */
+    public synchronized boolean canFallBack(Fallback kind) {
         return !seen.equals(rejected)
-                && copyToFallBackOn().filter(copy -> !Version.of(copy.item()).equals(Version.of(loaded))).isPresent();
+                && earlier(kind).filter(copy -> !Version.of(copy.item()).equals(Version.of(loaded))).isPresent();
     }
 
-    /** Returns whether the loaded version is a last good copy that only a refresh has tried, and not a start. */
-    public synchronized boolean isUntriedCopy() {
-        return loadedFromCopy && canFallBack();
-    }
-
-    /** Without the server nobody can replace a copy that stops the start, so the version of the last start stands in. */
-    private Optional<ConfigState> copyToFallBackOn() {
-        return watched.lastStarted().filter(copy -> loadedFromCopy && !publication(copy.item()).equals(seenPublication))
-                .or(watched::lastGood);
-    }
-
-    /** Rejects the loaded version in favor of the last good copy, if there is one. For the start of the application. */
-    public synchronized void fallBack(String why, List<Problem> atFault) {
-        copyToFallBackOn().ifPresent(copy -> {
+    /** Rejects the loaded version in favor of an earlier one, if there is one. For the start of the application. */
+    public synchronized void fallBack(Fallback kind, String why, List<Problem> atFault) {
+        earlier(kind).ifPresent(copy -> {
             ConfigItem item = copy.item();
+            usesOffer = offered.containsKey(kind);
             // A password in the copy may have been rotated since.
-            applied = item == null || publication(item).equals(seenPublication) ? item : readAgain(item).orElse(item);
+            applied = item == null || usesOffer || publication(item).equals(seenPublication)
+                    ? item
+                    : readAgain(item).orElse(item);
+            catchUp = earlier(Fallback.ACCEPTED).map(ConfigState::item)
+                    .filter(newer -> newer.version() > Version.of(item).number() && newer.version() != seen.number())
+                    .orElse(null);
             reject(why, atFault, false);
         });
+    }
+
+    /** Returns whether the next refresh has a newer version to try than that of the start, now that the current one is rejected. */
+    synchronized boolean catchUp() {
+        if (catchUp == null || retry) {
+            return false;
+        }
+        rotated = catchUp;
+        catchUp = null;
+        return true;
+    }
+
+    /** Returns the properties that the loaded version has changed since the last one that a start has succeeded with. */
+    public synchronized List<PropertyChange> unproven(ConfigurableEnvironment environment) {
+        return earlier(Fallback.STARTED).filter(started -> known)
+                .map(started -> ConfigDocuments.changes(name, started.item(), loaded, environment)).orElse(List.of());
+    }
+
+    /** Records that the application has started with the applied version, which {@link #keep} has stored. */
+    synchronized void markStarted() {
+        watched.markStarted();
+        startedVersion = known ? Version.of(applied).number() : -1;
+        startNote = seen.equals(rejected)
+                ? "started with version " + startedVersion + " instead of " + seen.number() + ": " + reason
+                : null;
+    }
+
+    synchronized long startedVersion() {
+        return startedVersion;
+    }
+
+    /** Returns whether a refresh has applied another version since the start. */
+    public synchronized boolean hasChangedSinceStart() {
+        return startedVersion >= 0 && startedVersion != Version.of(applied).number();
+    }
+
+    /** Says why the start did not use the version that is still current; empty if it did. */
+    public synchronized Optional<String> startNote() {
+        return Optional.ofNullable(startNote);
+    }
+
+    synchronized long seenVersion() {
+        return seen.number();
+    }
+
+    boolean isDenied() {
+        return watched.denial().isPresent();
     }
 
     public synchronized void forgetRejection() {

@@ -11,6 +11,7 @@ import dev.roster.spring.config.ItemName;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.config.RosterConfigProperties;
 import dev.roster.spring.config.RosterConfigSource.Report;
+import dev.roster.spring.config.load.ConfigImport.Fallback;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -43,6 +45,7 @@ public final class ImportedItems {
     private final ConfigClient identity;
     private final RosterConfigProperties properties;
     private final ItemSources sources = new ItemSources(this);
+    private final ServerStarts starts = new ServerStarts(this);
     private final Map<ItemName, ConfigImport> entries = new ConcurrentHashMap<>();
     private final long deadline;
     private volatile long giveUpAt;
@@ -52,6 +55,7 @@ public final class ImportedItems {
     private volatile Runnable onAccess = () -> {};
     private volatile Runnable onStarted = () -> {};
     private volatile Runnable onDecision = () -> {};
+    private volatile Predicate<Report> awaitsRestart = report -> false;
     private volatile List<ConfigImport> aloneIfRejected = List.of();
     private volatile boolean started;
     private volatile @Nullable String unreadable;
@@ -97,6 +101,10 @@ public final class ImportedItems {
         return sources;
     }
 
+    public ServerStarts starts() {
+        return starts;
+    }
+
     /** Shortens the wait for the server once an attempt to reach it has failed; null waits as long as configured. */
     public void waitAfterFailure(@Nullable Duration time) {
         waitAfterFailure = time;
@@ -115,7 +123,7 @@ public final class ImportedItems {
     /**
      * Returns an item, and notes that it is loaded. Waits for the server while the application's start may; not after.
      *
-     * @throws RosterConfigUnavailableException if the server was not heard and there is no last good copy
+     * @throws RosterConfigUnavailableException if the server was not heard or denies it, and there is no last good copy
      * @throws IllegalArgumentException if no item can have that name
      */
     Answer load(ItemName name) {
@@ -124,9 +132,13 @@ public final class ImportedItems {
         Exception failure = await(watched);
         ConfigState state = watched.current().orElse(null);
         ConfigItem item = entry.take(state);
-        if (state == null) {
-            throw new RosterConfigUnavailableException(name, failure,
-                    watched.denial().isPresent() ? advice().grant(name) : null);
+        // A copy from before the item existed says nothing about it.
+        boolean lacksGrant = !started && item == null && entry.isDenied();
+        if (lacksGrant && starts.isAbsent(entry)) {
+            return new Answer(Origin.SERVER, null, null);
+        }
+        if (state == null || lacksGrant) {
+            throw new RosterConfigUnavailableException(name, failure, entry.isDenied() ? advice().grant(name) : null);
         }
         return new Answer(watched.origin(), item, failure);
     }
@@ -143,8 +155,21 @@ public final class ImportedItems {
     private ConfigImport subscribe(ItemName name) {
         return entries.computeIfAbsent(name, key -> new ConfigImport(key,
                 client.inNamespace(key.namespace()).watch().importConfig(key.name(), this::delivered),
-                version -> client.inNamespace(key.namespace()).retryingFor(Duration.ZERO).configs().version(key.name(),
-                        version)));
+                version -> version(key, version), version -> starts.restored(key, version)));
+    }
+
+    ConfigItem version(ItemName item, long version) {
+        return client.inNamespace(item.namespace()).retryingFor(Duration.ZERO).configs().version(item.name(), version);
+    }
+
+    /** Waits for all items as a load does, and returns whether the server has sent or denied each. */
+    boolean awaitServer() {
+        return !entries.isEmpty()
+                && entries.values().stream().allMatch(entry -> await(entry.watched()) == null || entry.isDenied());
+    }
+
+    boolean hasStarted() {
+        return started;
     }
 
     /**
@@ -160,10 +185,11 @@ public final class ImportedItems {
             unreadable = reason;
             return false;
         }
-        if (entry == null || !entry.canFallBack()) {
+        starts.advice();
+        if (entry == null || !entry.canFallBack(Fallback.ACCEPTED)) {
             return false;
         }
-        entry.fallBack(reason, List.of());
+        entry.fallBack(Fallback.ACCEPTED, reason, List.of());
         return true;
     }
 
@@ -173,7 +199,8 @@ public final class ImportedItems {
 
     /** Returns whether the server has responded for every item. */
     public boolean isFromServer() {
-        return entries.values().stream().allMatch(entry -> entry.watched().origin() == Origin.SERVER);
+        return entries.values().stream()
+                .allMatch(entry -> entry.watched().origin() == Origin.SERVER || entry.isDenied());
     }
 
     /**
@@ -199,7 +226,7 @@ public final class ImportedItems {
 
     /** Returns the items that the application may not read, by name. */
     public List<String> denied() {
-        return imports().stream().filter(entry -> entry.watched().denial().isPresent())
+        return imports().stream().filter(ConfigImport::isDenied)
                 .map(entry -> entry.name().shownIn(namespace())).toList();
     }
 
@@ -208,9 +235,27 @@ public final class ImportedItems {
         if (!started) {
             started = true;
             decided();
-            entries.values().forEach(entry -> entry.watched().markStarted());
+            entries.values().forEach(ConfigImport::markStarted);
+            starts.beansCreated();
             onStarted.run();
         }
+    }
+
+    /** Records that the runners have ended too, so that other instances may rely on the versions. */
+    public void ready() {
+        starts.ready();
+        onReport.run();
+    }
+
+    /** Returns whether a refresh has applied a value that needs a restart, which no start has tried. */
+    public boolean awaitsRestart() {
+        return entries.values().stream().filter(ConfigImport::hasChangedSinceStart).map(ConfigImport::report)
+                .anyMatch(awaitsRestart);
+    }
+
+    /** Sets what knows whether a property of an item needs a restart. */
+    public void findRestartsBy(Predicate<Report> test) {
+        awaitsRestart = test;
     }
 
     /** Returns the items whose current version differs from the last loaded one, by name. */
@@ -246,8 +291,9 @@ public final class ImportedItems {
         // A version that stays bad must not keep the new ones of other items out.
         List<ConfigImport> alone = aloneIfRejected;
         alone.forEach(ConfigImport::retry);
+        long catchingUp = together.stream().filter(ConfigImport::catchUp).count();
         decided();
-        if (!alone.isEmpty()) {
+        if (!alone.isEmpty() || catchingUp > 0) {
             onChange.run();
         }
     }
@@ -294,7 +340,7 @@ public final class ImportedItems {
      * current versions, and the server rejects a report that names one.
      */
     public List<Report> reports() {
-        return imports().stream().filter(entry -> entry.watched().denial().isEmpty()).map(ConfigImport::report)
+        return imports().stream().filter(entry -> !entry.isDenied()).map(ConfigImport::report)
                 .toList();
     }
 

@@ -95,6 +95,10 @@ final class ItemLoader {
             }
             return answer;
         } catch (RosterConfigUnavailableException e) {
+            if (e.grant() != null && !source.hasStarted()) {
+                // Even an optional import: without its profile's item, an application would serve with the base values.
+                throw e;
+            }
             logUnavailable(resource, e);
             if (resource.demand() == Demand.NOTHING) {
                 return new ImportedItems.Answer(Origin.SERVER, null, null);
@@ -115,8 +119,7 @@ final class ItemLoader {
     private void logUnavailable(RosterConfigDataResource resource, RosterConfigUnavailableException e) {
         if (e.grant() != null) {
             log.warn("Roster denies access to " + resource + " (" + reason(e.getCause())
-                    + "). If its import is optional, the application runs without this item until it may read it. "
-                    + e.grant());
+                    + "). " + e.grant());
             return;
         }
         String message = Obstacle.of(e).headline() + ": " + resource + " is not known and there is no last good copy ("

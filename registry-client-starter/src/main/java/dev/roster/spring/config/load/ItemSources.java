@@ -76,6 +76,7 @@ public final class ItemSources {
                 .orElse(null) == ConfigDataNotFoundAction.IGNORE;
         places.forEach((place, location) -> resources.put(place,
                 RosterConfigDataResource.allOf(location, items, environment)));
+        items.starts().useProfiles(List.of(environment.getActiveProfiles()));
         resources.values().stream().flatMap(List::stream).forEach(resource -> items.prefetch(resource.item()));
 
         ItemLoader loader = new ItemLoader(items, environment, log);

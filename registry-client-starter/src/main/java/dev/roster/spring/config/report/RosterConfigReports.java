@@ -136,6 +136,11 @@ public final class RosterConfigReports
     }
 
     @Override
+    public void afterReports() {
+        source.starts().reportIfDue();
+    }
+
+    @Override
     public InstanceImports imports() {
         List<String> items = source.reports().stream()
                 .map(report -> report.item().namespace() + "/" + report.item().name()).sorted().toList();

@@ -245,19 +245,26 @@ final class ConfigStartup {
         }
     }
 
-    /** Ends the preview of a bootstrap context, whose places the application inherits. */
+    /** Also ends the preview of a bootstrap context, whose places the application inherits. */
     void ready() {
         places.endPreviews();
+        Connection open = importer.connection();
+        if (open != null && started) {
+            open.items.ready();
+        }
     }
 
-    /** Once the client is a bean, the context closes it, after the deregistration. */
-    void failed() {
-        if (!started) {
-            importer.startFailed();
-        }
+    /** Once the application has started, its context closes the client, after the deregistration. */
+    void failed(Throwable failure, @Nullable ConfigurableApplicationContext context) {
         Connection open = importer.connection();
-        if (open != null && !promoted) {
+        if (open == null) {
+            return;
+        }
+        if (!promoted) {
             open.log.replayTo(ItemSources.class);
+        }
+        importer.startFailed(failure, context);
+        if (!started) {
             importer.disconnect();
         }
     }
@@ -331,12 +338,11 @@ final class ConfigStartup {
         beans.registerSingleton("rosterConfigSource", new RosterConfigSource(items));
         beans.registerSingleton("rosterClient", items.client());
         if (beans instanceof DefaultSingletonBeanRegistry registry) {
+            // A start that fails destroys the beans before its exception is known, and still has to report it.
             registry.registerDisposableBean("rosterClient", () -> {
-                if (!started && items.isFromServer() && !open.settings.client().readOnly()
-                        && context.getEnvironment().getProperty("roster.config.reports.enabled", Boolean.class, true)) {
-                    FailedStartReport.send(items);
+                if (started) {
+                    open.close();
                 }
-                open.close();
             });
         }
     }

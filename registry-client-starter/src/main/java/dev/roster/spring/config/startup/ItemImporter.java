@@ -161,8 +161,8 @@ final class ItemImporter {
         trials.beforeBeans(context);
     }
 
-    void startFailed() {
-        trials.startFailed();
+    void startFailed(Throwable failure, @Nullable ConfigurableApplicationContext context) {
+        trials.startFailed(failure, context);
     }
 
     private void replaceItems(List<PropertySource<?>> before, ConfigurableEnvironment environment) {

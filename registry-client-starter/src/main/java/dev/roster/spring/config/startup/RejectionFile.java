@@ -1,12 +1,13 @@
 package dev.roster.spring.config.startup;
 
+import dev.roster.api.config.StartFailure;
 import dev.roster.spring.config.ItemName;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.config.RosterConfigSource.Report;
+import dev.roster.spring.config.load.ConfigImport.Fallback;
 import dev.roster.spring.config.load.ConfigImport;
 import dev.roster.spring.config.load.ImportedItems;
 import dev.roster.spring.config.load.ItemSources;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -49,8 +50,34 @@ public final class RejectionFile {
     private final Path file;
     private @Nullable Properties taken;
 
+    /** What the previous run has found. The names are stored. */
+    enum Kind {
+        /** A trial or a refresh has rejected the versions. */
+        REJECTED,
+        /** The start has failed with them. */
+        FAILED_START,
+        /** A value needs a restart. Only a start without Roster avoids it, since nobody could correct it then. */
+        UNPROVEN
+    }
+
     /** The items whose current versions were rejected, and why. */
-    record Rejection(Set<ItemName> items, String reason, List<Problem> problems) {}
+    record Rejection(Kind kind, Set<ItemName> items, String reason, List<Problem> problems) {
+
+        static Rejection of(StartFailure failure) {
+            return new Rejection(Kind.FAILED_START, Set.of(ItemName.parse(failure.item(), "")),
+                    "a start has failed with it. " + failure.property() + ": " + failure.reason(),
+                    List.of(new Problem(failure.property(), null, failure.reason())));
+        }
+
+        Fallback fallback() {
+            return kind == Kind.REJECTED ? Fallback.ACCEPTED : Fallback.STARTED;
+        }
+
+        boolean holdsFor(ImportedItems source, ConfigurableEnvironment environment) {
+            return !(kind == Kind.UNPROVEN && source.isFromServer())
+                    && problems.stream().noneMatch(problem -> isOverridden(problem.property(), environment));
+        }
+    }
 
     public RejectionFile(Path file) {
         this.file = file;
@@ -95,37 +122,33 @@ public final class RejectionFile {
             problems.add(new Problem(content.getProperty("property." + i), content.getProperty("origin." + i),
                     content.getProperty("reason." + i, "")));
         }
-        if (problems.stream().anyMatch(problem -> isOverridden(problem.property(), environment))) {
-            return Optional.empty();
-        }
-        return Optional.of(new Rejection(Arrays.stream(content.getProperty("items", "").split(","))
-                .map(item -> ItemName.parse(item, source.namespace())).collect(Collectors.toSet()),
-                content.getProperty("reason", ""), problems));
+        Kind kind = Stream.of(Kind.values()).filter(one -> one.name().equals(content.getProperty("kind"))).findFirst()
+                .orElse(Kind.REJECTED);
+        return Optional.of(new Rejection(kind,
+                Arrays.stream(content.getProperty("items", "").split(","))
+                        .map(item -> ItemName.parse(item, source.namespace())).collect(Collectors.toSet()),
+                content.getProperty("reason", ""), problems)).filter(one -> one.holdsFor(source, environment));
     }
 
-    /** Writes the versions that are rejected now, or deletes the file if there are none. */
+    /** Writes the versions that are rejected or unproven now, or deletes the file if there are none. */
     synchronized void update(ImportedItems source, ConfigurableEnvironment environment) {
         List<Report> rejected = source.imports().stream().filter(ConfigImport::hasLastingRejection)
                 .map(ConfigImport::report)
                 .toList();
-        store(new Rejection(rejected.stream().map(Report::item).collect(Collectors.toSet()),
+        if (rejected.isEmpty() && source.awaitsRestart()) {
+            store(new Rejection(Kind.UNPROVEN,
+                    source.imports().stream().filter(ConfigImport::hasChangedSinceStart).map(ConfigImport::name)
+                            .collect(Collectors.toSet()),
+                    "no start has tried it, and Roster is unreachable", List.of()), source, environment);
+            return;
+        }
+        store(new Rejection(Kind.REJECTED, rejected.stream().map(Report::item).collect(Collectors.toSet()),
                 rejected.stream().map(Report::reason).distinct().collect(Collectors.joining("; ")),
                 rejected.stream().flatMap(report -> report.problems().stream()).distinct().toList()), source,
                 environment);
     }
 
-    /** Has the next start skip the copies that no start has tried, since a value that is read only once may be at fault. */
-    synchronized void startFailed(ImportedItems source, ConfigurableEnvironment environment) {
-        Set<ItemName> untried = source.imports().stream().filter(ConfigImport::isUntriedCopy).map(ConfigImport::name)
-                .collect(Collectors.toSet());
-        if (!untried.isEmpty()) {
-            LOG.warn("The start has failed while Roster is unreachable. The next start uses the versions of the last"
-                    + " successful start for {}", untried);
-            store(new Rejection(untried, "the previous start failed with it", List.of()), source, environment);
-        }
-    }
-
-    private void store(Rejection rejection, ImportedItems source, ConfigurableEnvironment environment) {
+    synchronized void store(Rejection rejection, ImportedItems source, ConfigurableEnvironment environment) {
         try {
             if (rejection.items().isEmpty()) {
                 Files.deleteIfExists(file);
@@ -140,6 +163,7 @@ public final class RejectionFile {
     private static Properties content(Rejection rejection, String fingerprint) {
         Properties content = new Properties();
         content.setProperty("format", FORMAT);
+        content.setProperty("kind", rejection.kind().name());
         content.setProperty("fingerprint", fingerprint);
         content.setProperty("items", rejection.items().stream().map(item -> item.shownIn("")).sorted()
                 .collect(Collectors.joining(",")));
@@ -182,19 +206,10 @@ public final class RejectionFile {
                 .anyMatch(above -> above != null && above.getConfigurationProperty(name) != null);
     }
 
-    private static String fingerprint(ImportedItems source, ConfigurableEnvironment environment)
-            throws IOException {
-        StringBuilder all = new StringBuilder(Arrays.toString(environment.getActiveProfiles()));
+    private static String fingerprint(ImportedItems source, ConfigurableEnvironment environment) {
+        StringBuilder all = new StringBuilder(
+                source.starts().build() + Arrays.toString(environment.getActiveProfiles()));
         source.imports().forEach(item -> all.append(item.name()).append(item.seenPublication()));
-        for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
-            Path root = Path.of(entry);
-            if (!entry.isEmpty() && Files.exists(root)) {
-                try (Stream<Path> files = Files.walk(root.toRealPath())) {
-                    files.map(Path::toFile).filter(found -> found.getName().matches(".*\\.(class|jar|war)")).sorted()
-                            .forEach(found -> all.append(found).append(found.length()).append(found.lastModified()));
-                }
-            }
-        }
         return UUID.nameUUIDFromBytes(all.toString().getBytes(StandardCharsets.UTF_8)).toString();
     }
 }

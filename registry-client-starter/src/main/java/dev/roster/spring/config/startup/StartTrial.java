@@ -1,6 +1,7 @@
 package dev.roster.spring.config.startup;
 
 import dev.roster.spring.config.RosterConfigEvent.Problem;
+import dev.roster.spring.config.load.ConfigImport.Fallback;
 import dev.roster.spring.config.load.ConfigImport;
 import dev.roster.spring.config.load.ImportedItems;
 import dev.roster.spring.config.load.ItemDecoders;
@@ -17,7 +18,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Tries the versions that an application starts with, and replaces those that fail by their last good copies. Does
+ * Tries the versions that an application starts with, and replaces those that fail by earlier ones. Does
  * nothing when every item equals its copy or has none. Used by the thread that starts the application.
  */
 final class StartTrial {
@@ -34,10 +35,10 @@ final class StartTrial {
         this.log = log;
     }
 
-    /** Returns the items in the environment that differ from their last good copies. */
-    List<ConfigImport> candidates() {
+    /** Returns the items in the environment that differ from their earlier versions. */
+    List<ConfigImport> candidates(Fallback kind) {
         return source.imports().stream()
-                .filter(item -> item.canFallBack() && !ItemSources.of(item.name(), environment).isEmpty())
+                .filter(item -> item.canFallBack(kind) && !ItemSources.of(item.name(), environment).isEmpty())
                 .toList();
     }
 
@@ -49,12 +50,12 @@ final class StartTrial {
      * @return whether a version was rejected
      */
     boolean run(Supplier<List<Problem>> trial) {
-        List<ConfigImport> candidates = candidates();
+        List<ConfigImport> candidates = candidates(Fallback.ACCEPTED);
         List<Problem> all = candidates.isEmpty() ? List.of() : trial.get();
         if (all.isEmpty()) {
             return false;
         }
-        candidates.forEach(item -> fallBack(item, reason(all), all));
+        candidates.forEach(item -> fallBack(item, Fallback.ACCEPTED, reason(all), all));
         Set<String> anyway = trial.get().stream().map(Problem::property).collect(Collectors.toSet());
         // One item may need another, so go on until no further one can be taken.
         // The items of a change set have one revision, and are taken or left together.
@@ -75,27 +76,28 @@ final class StartTrial {
         items.forEach(this::reload);
         List<Problem> problems = trial.get().stream().filter(problem -> !anyway.contains(problem.property())).toList();
         if (!problems.isEmpty()) {
-            items.forEach(item -> fallBack(item, reason(problems), problems));
+            items.forEach(item -> fallBack(item, Fallback.ACCEPTED, reason(problems), problems));
             items.forEach(item -> item.rejectedWith(items));
         }
         return problems.isEmpty();
     }
 
     /**
-     * Rejects the versions that the previous run rejected.
+     * Rejects the versions that the previous run rejected, or could not start with.
      *
      * @return the items, to be tried again when the application runs
      */
     List<ConfigImport> recall(RejectionFile.Rejection rejection) {
-        List<ConfigImport> items = candidates().stream().filter(item -> rejection.items().contains(item.name()))
+        List<ConfigImport> items = candidates(rejection.fallback()).stream()
+                .filter(item -> rejection.fallback() == Fallback.STARTED || rejection.items().contains(item.name()))
                 .toList();
-        items.forEach(item -> fallBack(item, rejection.reason(), rejection.problems()));
+        items.forEach(item -> fallBack(item, rejection.fallback(), rejection.reason(), rejection.problems()));
         items.forEach(this::logRejection);
         return items;
     }
 
-    private void fallBack(ConfigImport item, String reason, List<Problem> problems) {
-        item.fallBack(reason, problems);
+    private void fallBack(ConfigImport item, Fallback kind, String reason, List<Problem> problems) {
+        item.fallBack(kind, reason, problems);
         reload(item);
     }
 

@@ -37,7 +37,7 @@ final class StartupListener implements ApplicationListener<SpringApplicationEven
             PropertyReads.of(ready.getApplicationContext().getEnvironment()).started();
         } else if (event instanceof ApplicationFailedEvent failed && startup != null
                 && failed.getSpringApplication() == application) {
-            startup.failed();
+            startup.failed(failed.getException(), failed.getApplicationContext());
         }
     }
 

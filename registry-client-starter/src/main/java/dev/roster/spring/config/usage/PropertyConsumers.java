@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -39,8 +38,6 @@ import org.springframework.util.function.SingletonSupplier;
  * that the work for one property does not grow with the beans that do not use it.
  */
 public final class PropertyConsumers {
-    private static final Pattern CONDITION = Pattern.compile(".*Condition(\\$.*)?");
-
     private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory factory;
     private final ConfigurationPropertiesRebinder rebinder;
@@ -329,7 +326,7 @@ public final class PropertyConsumers {
             if (reader.way() == Way.PLACEHOLDER && inAnnotation && !own) {
                 continue;
             }
-            String who = CONDITION.matcher(reader.type()).matches()
+            String who = reader.isCondition()
                     ? "a condition, such as @ConditionalOnProperty,"
                     : ClassUtils.getShortName(reader.type());
             uses.add(switch (reader.time()) {

@@ -220,6 +220,13 @@ public final class PropertyLayers {
 
     /** Returns the value that the application gets, by element if it is a list; empty if the property is not set. */
     public Map<ConfigurationPropertyName, String> valueOf(ConfigurationPropertyName property) {
+        Map<ConfigurationPropertyName, String> values = textOf(property);
+        values.replaceAll((name, text) -> PropertyValues.resolve(text, resolver));
+        return values;
+    }
+
+    /** As {@link #valueOf}, with the placeholders as they are written. */
+    public Map<ConfigurationPropertyName, String> textOf(ConfigurationPropertyName property) {
         // This is also asked of earlier layers, whose mutable sources may have other names by now.
         caching.clear();
         lastAsked = null;
@@ -235,14 +242,14 @@ public final class PropertyLayers {
         for (ConfigurationPropertyName name : names) {
             ConfigurationProperty found = winner.properties().getConfigurationProperty(name);
             if (found != null) {
-                values.put(name, PropertyValues.resolve(found.getValue().toString(), resolver));
+                values.put(name, found.getValue().toString());
             }
         }
         return values;
     }
 
     /** Returns a property, and all that refer to it by placeholders, directly or not. */
-    Set<ConfigurationPropertyName> withReferrers(ConfigurationPropertyName property) {
+    public Set<ConfigurationPropertyName> withReferrers(ConfigurationPropertyName property) {
         Set<ConfigurationPropertyName> found = new LinkedHashSet<>();
         addWithReferrers(property, found);
         return found;

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,15 @@ public final class PropertyReads extends MapPropertySource {
     }
 
     /** The method that read a property. */
-    public record Reader(String type, String method, Time time, Way way) {}
+    public record Reader(String type, String method, Time time, Way way) {
+
+        private static final Pattern CONDITION = Pattern.compile(".*Condition(\\$.*)?");
+
+        /** Returns whether it decides which beans exist, as {@code @ConditionalOnProperty} does. */
+        public boolean isCondition() {
+            return CONDITION.matcher(type).matches();
+        }
+    }
 
     private static final class Reads {
         final Set<Reader> readers = new CopyOnWriteArraySet<>();
