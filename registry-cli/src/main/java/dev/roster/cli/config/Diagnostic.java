@@ -15,10 +15,12 @@ import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.client.RosterRejectedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A remark on a document, which is printed as compilers do. Line and column are null if it is about the whole. */
@@ -38,8 +40,12 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         return new Diagnostic(file, null, null, severity, message);
     }
 
-    /** Returns all that the server's check says of a document. */
-    public static List<Diagnostic> check(NamespaceApi api, Document document) {
+    /**
+     * Returns all that the server's check says of a document.
+     *
+     * @param together all documents that are published with it
+     */
+    public static List<Diagnostic> check(NamespaceApi api, Document document, List<Document> together) {
         String file = document.file();
         Optional<Diagnostic> marker = document
                 .errorAt(CONFLICT_MARKER, "This is a Git conflict marker. Finish the merge")
@@ -85,7 +91,8 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
                                 one.name() + " in " + one.application() + ": "
                                         + Table.cell(one.state()).replace('_', ' ')
                                         + (one.detail() == null ? "" : " (" + one.detail() + ")"))));
-        rejections.forEach(one -> all.add(of(file, Severity.ERROR, describe(one))));
+        rejections.stream().filter(one -> !isMoved(api, one.missing(), document, together))
+                .forEach(one -> all.add(of(file, Severity.ERROR, describe(one))));
         repeatsAFailure(api, document).ifPresent(all::add);
         Optional.ofNullable(check.comparison()).ifPresent(comparison -> {
             all.addAll(losses(file, comparison));
@@ -93,6 +100,19 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
                     check.hints().stream().map(one -> one.problem()).toList()));
         });
         return all;
+    }
+
+    /** The server checks each document alone, so it does not see a property that another one adds. */
+    private static boolean isMoved(NamespaceApi api, @Nullable String property, Document from,
+            List<Document> together) {
+        return property != null && together.stream().filter(other -> !other.item().equals(from.item()))
+                .flatMap(other -> Stream.ofNullable(request(api, other).comparison()))
+                .flatMap(comparison -> comparison.differences().stream())
+                .anyMatch(one -> one.to() != null && letters(one.name()).startsWith(letters(property)));
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[-_]", "").replace('[', '.') + '.';
     }
 
     /** Names what an outdated file takes back unnoticed, such as a fix in the console or a kill switch. */
@@ -135,8 +155,10 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
     }
 
     public static String describe(ClientRejection one) {
-        return one.clients() + " running client(s)" + (one.application() == null ? "" : " of " + one.application())
-                + " will reject " + one.item() + ". " + one.reason();
+        return one.missing() != null
+                ? one.application() + " needs what this removes from " + one.item() + ". " + one.reason()
+                : one.clients() + " running client(s)" + (one.application() == null ? "" : " of " + one.application())
+                        + " will reject " + one.item() + ". " + one.reason();
     }
 
     static ConfigCheck request(NamespaceApi api, Document document) {

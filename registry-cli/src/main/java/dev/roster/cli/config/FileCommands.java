@@ -19,6 +19,7 @@ import dev.roster.client.RosterRejectedException;
 import dev.roster.internal.ReferenceSyntax;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -46,10 +47,11 @@ final class FileCommands {
         protected Result run(NamespaceApi api) throws IOException, Refused {
             List<Diagnostic> all = new ArrayList<>();
             List<Document> changed = new ArrayList<>();
+            List<Document> read = new ArrayList<>();
             for (String file : files) {
                 try {
                     Document document = documents.read(api, file);
-                    all.addAll(Diagnostic.check(api, document));
+                    read.add(document);
                     if (document.present(api).isEmpty()) {
                         changed.add(document);
                         if (document.text().isBlank()) {
@@ -74,6 +76,8 @@ final class FileCommands {
                     all.add(Diagnostic.of(file, Severity.ERROR, String.valueOf(e.getMessage())));
                 }
             }
+            all.addAll(0, read.stream().flatMap(one -> Diagnostic.check(api, one, read).stream()).toList());
+            all.sort(Comparator.comparingInt(one -> files.indexOf(one.file())));
             if (count(all, Severity.ERROR) == 0 && !changed.isEmpty()) {
                 preview(api, changed).ifPresent(all::add);
             }

@@ -1,5 +1,6 @@
 package dev.roster.cli.publish;
 
+import dev.roster.api.config.ClientState;
 import dev.roster.api.config.ConfigAdoption;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.GrayEvent;
@@ -90,7 +91,10 @@ record Delivery(String item, long version, State state, List<String> messages) {
         List<String> failures = behind.stream().filter(one -> one.fetchedVersion() == version)
                 .flatMap(one -> failures(one, version)).toList();
         if (!failures.isEmpty()) {
-            return new Delivery(item, version, State.FAILED, failures);
+            boolean untried = adoption.applied() == 0 && adoption.failed() == 0 && behind.stream()
+                    .anyMatch(one -> one.appliedVersion() == version && one.state() == ClientState.NEEDS_RESTART);
+            return new Delivery(item, version, State.FAILED, Stream.concat(failures.stream(),
+                    Stream.of("untried: no instance has started with it yet").filter(line -> untried)).toList());
         }
         List<String> missing = new ArrayList<>(behind.stream().map(Delivery::name).toList());
         int unnamed = adoption.clients() - adoption.applied() - adoption.pending().size();
