@@ -6,6 +6,7 @@ import dev.roster.api.config.ClientState;
 import dev.roster.api.config.ClientStates;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,11 @@ public record StateCounts(Map<ClientState, Integer> byState) {
     /** Returns how many clients there are in all states. */
     public int total() {
         return byState.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** Returns whether every client waits for a restart, so that no start has proven the version. */
+    public boolean isUntried() {
+        return byState.keySet().equals(Set.of(ClientState.NEEDS_RESTART));
     }
 
     /** Returns how many clients are in a state. */
