@@ -1,5 +1,6 @@
 package dev.roster.system.chart;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
@@ -10,8 +11,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +81,39 @@ class SampleChartIT {
         Pod inventory = pods("inventory").getFirst();
         readinessFollowsTheTokenInTheVolume(inventory);
         aCrashLosesRequestsButRecoversWithoutRoster(inventory);
+    }
+
+    /** No running pod notices a missing key store, and no new one can start with it. */
+    @Test
+    void allPodsAreReplacedAfterAFatalChangeWithoutLosingARequest() throws Exception {
+        List<Pod> before = Stream.concat(pods("orders").stream(), pods("inventory").stream()).toList();
+        String admin = "Basic " + Base64.getEncoder().encodeToString(("admin:" + Witness.PASSWORD).getBytes(UTF_8));
+        BiFunction<String, String, Response> api = (request, body) -> cluster.bed().network()
+                .call(cluster.bed().member(0).address(), Pod.HTTP_PORT, request, admin, body, TestBed.PATIENCE);
+        ServiceLoad load = loadOnOrders();
+        Duration untilFinding;
+        try (load) {
+            awaitRequests(load);
+            assertThat(api.apply("PUT /api/v1/namespaces/default/configs/application-default", """
+                    {"format": "properties", "content": "server.ssl.key-store=/keys/missing.p12"}""").isSuccess())
+                    .isTrue();
+
+            Instant began = Instant.now();
+            cluster.helm("upgrade", "samples", SampleChartTest.FOLDER.toString(), "--reuse-values",
+                    "--set=image.tag=next");
+            eventually().until(() -> api.apply("GET /api/v1/namespaces/default/overview", "").body()
+                    .contains("server.ssl.key-store: "));
+            untilFinding = Duration.between(began, Instant.now());
+            eventually().until(() -> before.stream().noneMatch(pod -> pod.sandbox().isOpen()));
+            awaitRequests(load);
+        }
+
+        System.out.printf(
+                "Fatal change: %d requests succeeded, %d failed; the finding came %d s after the rollout began%n",
+                load.succeeded(), load.failures().size(), untilFinding.toSeconds());
+        assertThat(load.failures()).isEmpty();
+        assertThat(Stream.concat(pods("orders").stream(), pods("inventory").stream())).hasSize(2)
+                .allMatch(pod -> pod.isReady() && pod.exitCodes().size() <= 1);
     }
 
     @Test
