@@ -153,6 +153,7 @@ nav:
       - internals/store.md
       - internals/replication.md
       - internals/restore.md
+      - internals/starts.md
       - internals/activity.md
       - internals/faults.md
       - internals/performance.md
