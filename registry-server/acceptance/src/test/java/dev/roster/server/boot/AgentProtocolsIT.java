@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
-import dev.roster.api.watch.WatchRequest;
 import dev.roster.etcd.DeleteRangeRequest;
 import dev.roster.etcd.MemberListRequest;
 import dev.roster.etcd.MembersResponse;
 import dev.roster.etcd.RangeRequest;
 import dev.roster.etcd.RangeResponse;
 import dev.roster.etcd.WatchCreateRequest;
+import dev.roster.etcd.WatchRequest;
+import dev.roster.etcd.WatchResponse;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.protocol.etcd.v2.WatchResponse;
 import dev.roster.server.store.raft.transport.FreePorts;
 import io.grpc.Status;
 import java.io.IOException;
