@@ -284,7 +284,7 @@ public final class ConfigImport {
                     ? item
                     : readAgain(item).orElse(item);
             catchUp = earlier(Fallback.ACCEPTED).map(ConfigState::item)
-                    .filter(newer -> newer.version() > Version.of(item).number() && newer.version() != seen.number())
+                    .filter(newer -> newer.version() > Version.of(item).number())
                     .orElse(null);
             reject(why, atFault, false);
         });
@@ -295,7 +295,9 @@ public final class ConfigImport {
         if (catchUp == null || retry) {
             return false;
         }
-        rotated = catchUp;
+        // The current one may only have been in the same refresh as the one at fault.
+        retry = catchUp.version() == seen.number();
+        rotated = retry ? null : catchUp;
         catchUp = null;
         return true;
     }
