@@ -67,7 +67,6 @@ public final class RegistryCounts {
         ReadView view = store.view();
         Collection<KeyEvent> changed = changedSinceTheLastCount(view);
         counted = null;
-        unhealthy = view.count(RegistryKeys.unhealthy());
         if (changed == null) {
             services.clear();
             view.scan(RegistryKeys.all(), stored -> {
@@ -81,6 +80,8 @@ public final class RegistryCounts {
         if (changed == null || !changed.isEmpty()) {
             sumUp();
         }
+        unhealthy = view.count(RegistryKeys.unhealthy())
+                + services.values().stream().mapToInt(ServiceCounts::unhealthy).sum();
     }
 
     /** Returns the net change of each key, or null if the changes are unknown. */

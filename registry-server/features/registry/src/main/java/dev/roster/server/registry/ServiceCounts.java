@@ -24,6 +24,7 @@ final class ServiceCounts {
     private int instances;
     private int duplicates;
     private int flapping;
+    private int unhealthy;
     private int healthy;
     private int serving;
 
@@ -65,7 +66,11 @@ final class ServiceCounts {
     private void adjust(RegisteredInstance instance, int by) {
         Protection share = Protection.of(ServiceDefinition.DEFAULT, List.of(instance));
         instances += by;
-        byStatus.merge(instance.status(), by, Integer::sum);
+        if (instance.isUnhealthy()) {
+            unhealthy += by;
+        } else {
+            byStatus.merge(instance.status(), by, Integer::sum);
+        }
         flapping += instance.isFlapping() ? by : 0;
         healthy += by * share.healthy();
         serving += by * share.serving();
@@ -94,6 +99,11 @@ final class ServiceCounts {
 
     int duplicates() {
         return duplicates;
+    }
+
+    /** Returns how many unhealthy instances have the key of an instance, because they are offered. */
+    int unhealthy() {
+        return unhealthy;
     }
 
     int flapping() {

@@ -26,6 +26,7 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import dev.roster.server.upgrade.UpgradeGate;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -74,6 +75,18 @@ class LastResortTest {
         reconcile();
 
         assertThat(offered()).containsExactly("a");
+    }
+
+    @Test
+    void anOfferedInstanceCountsAsUnhealthyInTheMetrics() {
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        RegistryCounts counts = new RegistryCounts(store, meters);
+        start("a");
+        fallIll("a");
+
+        counts.count();
+
+        assertThat(meters.get("roster.registry.instances.unhealthy").gauge().value()).isEqualTo(1);
     }
 
     @Test
