@@ -28,10 +28,11 @@ record HostPreview(String namespace, int instances, List<Effect> effects) {
      * @param ids the first of its instances on the hosts
      * @param before how many of all its instances are healthy now
      * @param after how many would be
+     * @param lastResort whether callers get one of those on the hosts although it is not healthy
      */
-    record Effect(String service, String ids, int before, int after) {
+    record Effect(String service, String ids, int before, int after, boolean lastResort) {
         public boolean isEmptied() {
-            return after == 0 && before > 0;
+            return after == 0 && (before > 0 || lastResort);
         }
     }
 
@@ -57,7 +58,8 @@ record HostPreview(String namespace, int instances, List<Effect> effects) {
         int gain = changes.stream().mapToInt(change -> healthy(change.after()) - healthy(change.before())).sum();
         String ids = changes.stream().limit(MAX_IDS).map(change -> change.before().id())
                 .collect(Collectors.joining(", ", "", changes.size() > MAX_IDS ? ", …" : ""));
-        return new Effect(health.name(), ids, health.healthy(), Math.max(0, health.healthy() + gain));
+        return new Effect(health.name(), ids, health.healthy(), Math.max(0, health.healthy() + gain),
+                changes.stream().anyMatch(change -> change.before().lastResort() != null));
     }
 
     private static int healthy(@Nullable Instance instance) {
