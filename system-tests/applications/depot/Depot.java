@@ -3,6 +3,7 @@ package depot;
 import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -36,9 +37,13 @@ public class Depot {
     record Pool(int size) {}
 
     @Bean
-    Pool pool(@Value("${pool.max-size:10}") int size) throws ConnectException {
+    Pool pool(@Value("${pool.max-size:10}") int size, @Value("${spring.datasource.password:}") String password)
+            throws ConnectException, SQLException {
         if (Files.exists(Path.of("database-down"))) {
             throw new ConnectException("Connection refused");
+        }
+        if (password.equals("typo")) {
+            throw new SQLException("password authentication failed", "28P01");
         }
         if (size < 10) {
             throw new IllegalArgumentException("The maximum is below the initial size");

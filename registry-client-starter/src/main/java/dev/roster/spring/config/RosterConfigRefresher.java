@@ -6,8 +6,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -28,6 +32,7 @@ final class RosterConfigRefresher implements ApplicationListener<ApplicationRead
     private static final Logger LOG = LoggerFactory.getLogger(RosterConfigRefresher.class);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+    private static final Duration LONGEST_CATCH_UP = Duration.ofSeconds(30);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
     private final ImportedItems source;
@@ -59,6 +64,23 @@ final class RosterConfigRefresher implements ApplicationListener<ApplicationRead
         if (event.getApplicationContext() == context) {
             source.onChange(this::changed);
             changed();
+            if (source.imports().stream().anyMatch(item -> item.startNote().isPresent())) {
+                awaitCatchUp();
+            }
+        }
+    }
+
+    /** After a start with earlier versions, the application must not become ready with values that were replaced long ago. */
+    private void awaitCatchUp() {
+        long deadline = System.nanoTime() + LONGEST_CATCH_UP.toNanos();
+        try {
+            do {
+                CompletableFuture.runAsync(() -> {}, thread).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } while (System.nanoTime() < deadline && !(source.pending().isEmpty() && source.outdated().isEmpty()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
+            LOG.warn("The application becomes ready before it has refreshed {}", source.outdated(), e);
         }
     }
 

@@ -26,7 +26,7 @@ import org.springframework.core.env.Environment;
 @ExtendWith(OutputCaptureExtension.class)
 class StartBlameTest {
 
-    private static final String FIRST = "workers: ${threads}\nthreads: 1\n";
+    private static final String FIRST = "workers: ${threads}\nthreads: 1\nspring.datasource.url: jdbc:x://db/a\n";
 
     @RegisterExtension
     final Applications applications = new Applications().with("spring.config.import", "roster:")
@@ -40,6 +40,9 @@ class StartBlameTest {
             cache.enabled: false                    |              | cache.enabled
             broker.host: other.test                 |              | broker.host
             spring.datasource.url: jdbc:x://other   |              | spring.datasource.url
+            spring.datasource.password: typo        |              | spring.datasource.password
+            spring.datasource.url: jdbc:x://db/a?b=c| sql          |
+            spring.datasource.password: next        | sql          |
             pool.size: 7                            | refused      |
             pool.size: 7                            | sql          |
             pool.size: 7                            | without-cause|
@@ -84,12 +87,16 @@ class StartBlameTest {
         @Bean
         Part pool(PoolProperties properties, @Value("${outage:}") String outage,
                 @Value("${spring.datasource.url:}") String url, @Value("${broker.host:first.test}") String host,
-                @Value("${broker.timeout:1}") int timeout) throws ConnectException, SQLException {
+                @Value("${broker.timeout:1}") int timeout, @Value("${spring.datasource.password:}") String password)
+                throws ConnectException, SQLException {
             if (outage.equals("refused") || !host.equals("first.test")) {
                 throw new ConnectException("Connection to " + host + " failed after " + timeout + " ms");
             }
-            if (outage.equals("sql") || !url.isEmpty()) {
+            if (outage.equals("sql") || !url.startsWith("jdbc:x://db/")) {
                 throw new SQLException("Communications link failure", "08S01");
+            }
+            if (password.equals("typo")) {
+                throw new SQLException("password authentication failed", "28P01");
             }
             return switch (outage) {
                 case "without-cause" -> throw new IllegalStateException("The database is down");

@@ -83,11 +83,25 @@ class NewInstanceIT {
         });
 
         replace();
-        SOON.until(() -> depot.get("/value?name=limits.items").equals("5"));
+        assertThat(depot.get("/value?name=limits.items")).isEqualTo("5");
+        assertThat(get("/overview").at("/counts/untriedItems").asInt()).as("advice to restart").isZero();
         SOON.untilAsserted(() -> assertThat(regressions().toString()).contains("has started with the earlier value"));
 
         publish("depot", TITLE, "limits.items=5");
         assertThat(regressions()).isEmpty();
+    }
+
+    @Test
+    void fallsBackOnTheEarlierPasswordIfTheDatabaseDeniesTheCurrentOne() throws Exception {
+        publish("depot", TITLE, "spring.datasource.password={secret}right");
+        replace();
+        publish("depot", TITLE, "spring.datasource.password={secret}typo");
+
+        assertThat(failedReplacement()).contains("has changed spring.datasource.password");
+        assertThat(regressions()).singleElement().asString().contains("SQLException").doesNotContain("typo");
+
+        replace();
+        assertThat(depot.output()).contains("starts with what other instances have run, version 1");
     }
 
     @Test

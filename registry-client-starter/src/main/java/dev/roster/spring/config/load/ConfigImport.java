@@ -305,7 +305,20 @@ public final class ConfigImport {
     /** Returns the properties that the loaded version has changed since the last one that a start has succeeded with. */
     public synchronized List<PropertyChange> unproven(ConfigurableEnvironment environment) {
         return earlier(Fallback.STARTED).filter(started -> known)
-                .map(started -> ConfigDocuments.changes(name, started.item(), loaded, environment)).orElse(List.of());
+                .map(started -> ConfigDocuments.changes(name, withOwnSecrets(started.item()), loaded, environment))
+                .orElse(List.of());
+    }
+
+    /** An offered version has the current secrets, which would hide that one of them has changed. May call the server. */
+    private @Nullable ConfigItem withOwnSecrets(@Nullable ConfigItem item) {
+        if (item == null || item.version() == seen.number() || !offered.containsKey(Fallback.STARTED)) {
+            return item;
+        }
+        try {
+            return versions.apply(item.version());
+        } catch (RosterException e) {
+            return item;
+        }
     }
 
     /** Records that the application has started with the applied version, which {@link #keep} has stored. */

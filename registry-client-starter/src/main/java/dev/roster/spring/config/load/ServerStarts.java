@@ -39,7 +39,7 @@ public final class ServerStarts {
     private volatile Instant provenAt = Instant.MAX;
 
     private @Nullable StartReportRequest asked;
-    private StartAdvice advice = StartAdvice.NONE;
+    private volatile StartAdvice advice = StartAdvice.NONE;
     /** The versions that this start has avoided because an earlier one failed with them, until the outcome is reported. */
     private @Nullable Map<String, Long> avoided;
     private Map<String, Long> reported = Map.of();
@@ -99,8 +99,15 @@ public final class ServerStarts {
         return states;
     }
 
-    /** Reads a version with the current secrets and stopped flags, unless the application may not read those secrets. */
+    /**
+     * Reads a version with the current secrets and stopped flags, unless the application may not read those secrets, or one of them is
+     * what has stopped the last start.
+     */
     ConfigItem restored(ItemName item, long version) {
+        StartFailure failure = advice.failure();
+        if (failure != null && failure.item().equals(item.shownIn("")) && failure.property().endsWith("password")) {
+            return items.version(item, version);
+        }
         ConfigItem restored = items.client().api()
                 .ask(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions/{version}", item.namespace(),
                         item.name(), version).query("restored", true), ConfigItem.class);

@@ -45,10 +45,12 @@ final class StartBlame {
             "(ur[il]s?|hosts?|port|address(es)?|servers|nodes|endpoints?|user(name)?|database|path|locations?|file|store)"
                     + "(\\[\\d+])?$",
             Pattern.CASE_INSENSITIVE);
-    private static final Pattern DATABASE_LOGIN = Pattern
-            .compile("(data-?source|flyway|liquibase).*(url|user(name)?)$", Pattern.CASE_INSENSITIVE);
-    /** The classes of SQL states for a connection, a login and a database name. */
-    private static final Pattern LOGIN_STATE = Pattern.compile("(08|28|3D).*");
+    private static final String DATABASE = "(?i)(data-?source|flyway|liquibase).*";
+    private static final Pattern DATABASE_URL = Pattern.compile(DATABASE + "url$");
+    private static final Pattern DATABASE_LOGIN = Pattern.compile(DATABASE + "(user(name)?|password)$");
+    /** What follows the host and port of a URL, and what follows its path. */
+    private static final String AFTER_ADDRESS = "(?<!/)[/?;](?!/).*";
+    private static final String PARAMETERS = "[?;].*";
     private static final Pattern SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}._-]+");
 
     private final List<Throwable> causes;
@@ -105,7 +107,10 @@ final class StartBlame {
         }
         if (invalid.isEmpty() && isExternal()) {
             return List.of(one -> one.matches(LOCATION) && quotesNewPart(one.change),
-                    one -> one.matches(DATABASE_LOGIN) && isOfDatabaseLogin());
+                    one -> one.matches(DATABASE_LOGIN) && hasSqlState("28"),
+                    one -> one.matches(DATABASE_URL) && (hasSqlState("28") || hasSqlState("3D")
+                            || (changesAddress(one.change)
+                                    && (hasSqlState("08") || messages.contains("JDBC metadata")))));
         }
         PropertyReads reads = PropertyReads.of(environment);
         Predicate<Suspect> named = one -> one.name.getNumberOfElements() > 1 && quotes(one.name.toString());
@@ -130,15 +135,23 @@ final class StartBlame {
                 || cause instanceof SQLException || cause instanceof TimeoutException);
     }
 
-    private boolean isOfDatabaseLogin() {
-        return messages.contains("JDBC metadata") || causesOf(SQLException.class)
-                .anyMatch(cause -> LOGIN_STATE.matcher(String.valueOf(cause.getSQLState())).matches());
+    /** The classes of SQL states are 08 for a connection, 28 for a login, and 3D for the name of a database. */
+    private boolean hasSqlState(String kind) {
+        return causesOf(SQLException.class).anyMatch(cause -> String.valueOf(cause.getSQLState()).startsWith(kind));
+    }
+
+    private static boolean changesAddress(PropertyChange change) {
+        return !without(AFTER_ADDRESS, change.before()).equals(without(AFTER_ADDRESS, change.after()));
     }
 
     private boolean quotesNewPart(PropertyChange change) {
-        Set<String> old = SEPARATOR.splitAsStream(Objects.toString(change.before(), "")).collect(Collectors.toSet());
-        return SEPARATOR.splitAsStream(Objects.toString(change.after(), ""))
+        Set<String> old = SEPARATOR.splitAsStream(without(PARAMETERS, change.before())).collect(Collectors.toSet());
+        return SEPARATOR.splitAsStream(without(PARAMETERS, change.after()))
                 .anyMatch(part -> part.length() > 1 && !old.contains(part) && quotes(part));
+    }
+
+    private static String without(String end, @Nullable String value) {
+        return value == null ? "" : value.replaceFirst(end, "");
     }
 
     private boolean quotes(String text) {
