@@ -72,10 +72,14 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 .toList();
     }
 
-    /** Returns the other items with a property that is not known to be in effect, first the {@link #untriedItems}. */
+    /**
+     * Returns the other items with a property that is not known to be in effect, first the {@link #untriedItems}. It leaves out
+     * those with which a start has failed, since a restart is no remedy for them.
+     */
     public List<ItemAdoption> ineffectiveItems() {
         return items.stream().filter(item -> item.failed() == 0 && (item.stateExample() != null
                 || item.states().notInEffect() > item.states().notUsed()))
+                .filter(item -> regressions.stream().noneMatch(one -> one.atStart() && one.item().equals(item.item())))
                 .sorted(Comparator.comparingInt(item -> -item.states().notApplied())).toList();
     }
 

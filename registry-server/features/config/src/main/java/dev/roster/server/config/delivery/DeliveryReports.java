@@ -352,6 +352,10 @@ public final class DeliveryReports {
         return followers;
     }
 
+    boolean hasStopped(ConfigSubscriber subscriber) {
+        return subscriber.standing(health).state() == ClientHealth.State.STOPPED;
+    }
+
     private Collection<Kept> in(NamespaceName namespace) {
         return byNamespace.getOrDefault(namespace, Map.of()).values();
     }

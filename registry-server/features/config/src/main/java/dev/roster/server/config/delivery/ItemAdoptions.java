@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -152,9 +153,13 @@ public final class ItemAdoptions {
         items.forEach(one -> tallies.put(one.item().name(),
                 new Tally(one.current().version(), new ConfigView(view).grayVersion(one.item()),
                         client -> client.isShownTo(caller, one.item()))));
+        // Looking up thousands of instances pays only where the numbers become a finding.
+        Set<ItemName> inNeed = followers.stream().filter(one -> !one.report().isApplied())
+                .map(one -> one.report().item()).collect(Collectors.toSet());
         followers.forEach(follower -> {
-            Tally tally = tallies.get(follower.report().item());
-            if (tally != null) {
+            ItemName item = follower.report().item();
+            Tally tally = tallies.get(item);
+            if (tally != null && !(inNeed.contains(item) && reports.hasStopped(follower))) {
                 tally.add(follower);
             }
         });
