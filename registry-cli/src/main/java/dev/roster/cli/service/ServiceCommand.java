@@ -11,6 +11,7 @@ import dev.roster.api.registry.ServiceHealth;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceReport;
 import dev.roster.api.registry.ValueCount;
+import dev.roster.api.rollout.ChangeRegression;
 import dev.roster.cli.command.CommandGroup;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Refused;
@@ -175,6 +176,11 @@ public final class ServiceCommand extends NamespaceOptions implements CommandGro
                 .forEach(one -> api.terminal().err().printf("roster: warning: since %s: %s %s%n",
                         Table.cell(one.since()),
                         one.message(), nextStep(api, one)));
+        Stream.ofNullable(overview.regressions()).flatMap(List::stream).filter(ChangeRegression::atStart)
+                .forEach(one -> api.terminal().err().printf(
+                        "roster: warning: an instance of %s could not start with version %d of %s. %s.%n",
+                        one.service(),
+                        one.version(), one.item(), Table.cell(one.evidence())));
         return Objects.requireNonNullElse(overview.failures(), List.of());
     }
 
