@@ -85,9 +85,6 @@
         <maven.compiler.release>17</maven.compiler.release>
         <!-- -Droster.fail-on-warning=false shows all warnings at once. -->
         <roster.fail-on-warning>true</roster.fail-on-warning>
-        <roster.toolchain.jdk>25</roster.toolchain.jdk>
-        <!-- What the exec plugin runs. It looks for a bare name in the toolchain, and without one on the PATH. -->
-        <roster.java>java</roster.java>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
         <!-- Reproducible archives: every entry carries this time. -->
@@ -167,9 +164,7 @@
         <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
         <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
         <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
-        <!-- Earlier ones cannot share tests among JVMs of a newer Java than Maven runs on: 3.6.0 then runs none, and passes. -->
         <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
-        <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
         <protobuf-plugin.version>5.1.12</protobuf-plugin.version>
 
         <!-- The tiers of tests (docs/internals/building.md#tiers). A profile switches each on; "off" is a tag that no test has. -->
@@ -882,12 +877,12 @@
                         <configuration>
                             <rules>
                                 <requireMavenVersion>
-                                    <version>[3.9.6,)</version>
+                                    <version>[3.10,)</version>
                                     <message>Use the wrapper: ./mvnw</message>
                                 </requireMavenVersion>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
-                                    <message>Maven itself needs JDK 17 or newer; the build then finds a JDK 25 by itself.</message>
+                                    <version>[25,)</version>
+                                    <message>Set JAVA_HOME to a JDK 25 or newer.</message>
                                 </requireJavaVersion>
                                 <banDuplicatePomDependencyVersions/>
                                 <externalRules>
@@ -904,26 +899,6 @@
                                 </bannedDependencies>
                             </rules>
                         </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-
-            <!-- One JDK 25 compiles and tests everything, whatever runs Maven. -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-toolchains-plugin</artifactId>
-                <version>${maven-toolchains-plugin.version}</version>
-                <configuration>
-                    <version>[${roster.toolchain.jdk},)</version>
-                    <discoverToolchains>true</discoverToolchains>
-                </configuration>
-                <executions>
-                    <execution>
-                        <!-- The id is what the error line shows on a machine without one; the plugin's own words help nobody. -->
-                        <id>needs a JDK ${roster.toolchain.jdk} or newer: install one, or set JAVA_${roster.toolchain.jdk}_HOME to one</id>
-                        <goals>
-                            <goal>select-jdk-toolchain</goal>
-                        </goals>
                     </execution>
                 </executions>
             </plugin>
@@ -1005,7 +980,7 @@
                     <execution>
                         <id>default-testCompile</id>
                         <configuration>
-                            <release>${roster.toolchain.jdk}</release>
+                            <release>25</release>
                             <compilerArgs combine.self="override">
                                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                                 <arg>-J-XX:+UseSerialGC</arg>
@@ -1123,16 +1098,6 @@
     </build>
 
     <profiles>
-        <!-- No toolchain is selected when Maven's own JDK is new enough, and the java on the PATH may be older. -->
-        <profile>
-            <id>own-jdk</id>
-            <activation>
-                <jdk>[25,)</jdk>
-            </activation>
-            <properties>
-                <roster.java>${java.home}/bin/java</roster.java>
-            </properties>
-        </profile>
         <!-- Sources and Javadoc beside the jars, for 'bin/roster install'. -->
         <profile>
             <id>packages</id>
@@ -1313,7 +1278,7 @@
                 <skipTests>true</skipTests>
                 <maven.test.skip>true</maven.test.skip>
                 <roster.errorprone>-XDroster.quick=true</roster.errorprone>
-                <!-- One warm compiler for all modules, if Maven's own JDK is new enough. -->
+                <!-- One warm compiler for all modules. -->
                 <roster.compiler.fork>false</roster.compiler.fork>
             </properties>
             <!-- Maven would download a plugin that is merely skipped, and for some all libraries of the tests. -->

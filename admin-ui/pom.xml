@@ -147,7 +147,7 @@
                             <goal>exec</goal>
                         </goals>
                         <configuration>
-                            <executable>${roster.java}</executable>
+                            <executable>${java.home}/bin/java</executable>
                             <includePluginDependencies>true</includePluginDependencies>
                             <arguments>
                                 <argument>-XX:TieredStopAtLevel=1</argument>

@@ -143,7 +143,7 @@
                                     <goal>exec</goal>
                                 </goals>
                                 <configuration>
-                                    <executable>${roster.java}</executable>
+                                    <executable>${java.home}/bin/java</executable>
                                     <commandlineArgs>@${maven.multiModuleProjectDirectory}/registry-server/jvm.options -Droster.server.unpack-to=${maven.multiModuleProjectDirectory}/registry-server/target/unpacked -Droster.server.training=cluster -cp %classpath dev.roster.benchmarks.${benchmark} ${benchmark.args}</commandlineArgs>
                                 </configuration>
                             </execution>

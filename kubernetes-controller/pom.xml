@@ -167,7 +167,7 @@
                             <goal>exec</goal>
                         </goals>
                         <configuration>
-                            <executable>${roster.java}</executable>
+                            <executable>${java.home}/bin/java</executable>
                             <arguments>
                                 <argument>-XX:TieredStopAtLevel=1</argument>
                                 <argument>-Dartifact=${project.artifactId}</argument>

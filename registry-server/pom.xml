@@ -363,7 +363,7 @@
                             <goal>exec</goal>
                         </goals>
                         <configuration>
-                            <executable>${roster.java}</executable>
+                            <executable>${java.home}/bin/java</executable>
                             <arguments>
                                 <argument>-XX:TieredStopAtLevel=1</argument>
                                 <argument>-cp</argument>

@@ -180,7 +180,10 @@ jobs:
       url: ${{ vars.SITE_URL }}
     steps:
       - *checkout
-      - run: apt-get update && apt-get install --yes --no-install-recommends mkdocs mkdocs-material nodejs
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - run: apt-get update && apt-get install --yes --no-install-recommends mkdocs mkdocs-material
       - run: build/docs site
         env:
           SITE_URL: ${{ vars.SITE_URL }}

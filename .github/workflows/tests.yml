@@ -62,6 +62,9 @@ jobs:
             17
             25
           cache: maven
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

@@ -49,7 +49,7 @@
                             <goal>exec</goal>
                         </goals>
                         <configuration>
-                            <executable>${roster.java}</executable>
+                            <executable>${java.home}/bin/java</executable>
                             <commandlineArgs>-Xms512m -Xmx512m -XX:+UseSerialGC -cp %classpath dev.roster.benchmarks.counting.CountingCost</commandlineArgs>
                         </configuration>
                     </execution>

@@ -76,7 +76,7 @@
                             <goal>exec</goal>
                         </goals>
                         <configuration>
-                            <executable>${roster.java}</executable>
+                            <executable>${java.home}/bin/java</executable>
                             <commandlineArgs>-cp %classpath org.openjdk.jmh.Main -foe true</commandlineArgs>
                         </configuration>
                     </execution>
