@@ -103,69 +103,69 @@
         <maven.deploy.skip>${roster.unpublished}</maven.deploy.skip>
 
         <!-- Boot and Cloud move together: see docs/internals/decisions.md. -->
-        <spring-boot.version>4.2.0</spring-boot.version>
-        <spring-cloud.version>2026.0.0</spring-cloud.version>
+        <spring-boot.version>4.2.1</spring-boot.version>
+        <spring-cloud.version>2026.0.1</spring-cloud.version>
 
-        <archunit.version>1.4.2</archunit.version>
+        <archunit.version>1.5.1</archunit.version>
         <atomix.version>3.1.12</atomix.version>
-        <axe.version>4.11.0</axe.version>
-        <aws-sdk.version>2.59.7</aws-sdk.version>
+        <axe.version>4.11.3</axe.version>
+        <aws-sdk.version>2.61.10</aws-sdk.version>
         <bouncycastle.version>1.87</bouncycastle.version>
         <curator.version>5.9.0</curator.version>
         <dnsjava.version>3.7.1</dnsjava.version>
         <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
-        <errorprone.version>2.49.0</errorprone.version>
+        <errorprone.version>2.54.0</errorprone.version>
         <guava.version>33.8.0-jre</guava.version>
-        <classgraph.version>4.8.184</classgraph.version>
+        <classgraph.version>4.8.202</classgraph.version>
         <helm-java.version>0.0.21</helm-java.version>
         <jacoco.version>0.8.16</jacoco.version>
         <jetcd.version>0.8.7</jetcd.version>
         <keycloak.version>26.4.7</keycloak.version>
-        <jgit.version>7.8.1.202611041320-r</jgit.version>
+        <jgit.version>8.0.0.202612020050-r</jgit.version>
         <jmh.version>1.37</jmh.version>
         <jsoup.version>1.24.1</jsoup.version>
         <kryo.version>4.0.2</kryo.version>
         <kubernetes-model.version>8.0.0</kubernetes-model.version>
         <json-schema-validator.version>3.0.9</json-schema-validator.version>
-        <mcp.version>2.2.0</mcp.version>
+        <mcp.version>2.2.1</mcp.version>
         <netty.version>4.2.22.Final</netty.version>
-        <nimbus-jose.version>10.9.1</nimbus-jose.version>
-        <nimbus-oidc.version>11.38.2</nimbus-oidc.version>
+        <nimbus-jose.version>10.11.2</nimbus-jose.version>
+        <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
         <nullaway.version>0.14.4</nullaway.version>
-        <openfeature.version>1.22.0</openfeature.version>
+        <openfeature.version>1.23.0</openfeature.version>
         <pcollections.version>5.0.0</pcollections.version>
         <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
         <java-diff-utils.version>4.18</java-diff-utils.version>
         <picocli.version>4.7.7</picocli.version>
-        <playwright.version>1.62.0</playwright.version>
+        <playwright.version>1.66.1</playwright.version>
         <!-- Not newer than the protobuf-java that Boot manages. -->
         <protoc.version>4.36.2</protoc.version>
-        <re2j.version>1.8</re2j.version>
-        <snappy.version>1.1.10.12</snappy.version>
-        <spring-core-test.version>7.0.11</spring-core-test.version>
+        <re2j.version>1.9</re2j.version>
+        <snappy.version>1.1.10.13</snappy.version>
+        <spring-core-test.version>7.1.1</spring-core-test.version>
         <standardwebhooks.version>1.3.0</standardwebhooks.version>
-        <spring-cloud-config.version>5.1.0</spring-cloud-config.version>
-        <sshd.version>2.20.1</sshd.version>
+        <spring-cloud-config.version>5.1.1</spring-cloud-config.version>
+        <sshd.version>2.21.0</sshd.version>
         <nacos.version>2.5.2</nacos.version>
-        <zookeeper.version>3.9.6</zookeeper.version>
+        <zookeeper.version>3.10.0</zookeeper.version>
 
-        <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
-        <exec-plugin.version>3.6.2</exec-plugin.version>
-        <flatten-plugin.version>1.8.0</flatten-plugin.version>
+        <build-helper-plugin.version>3.9.1</build-helper-plugin.version>
+        <exec-plugin.version>3.8.1</exec-plugin.version>
+        <flatten-plugin.version>1.10.2</flatten-plugin.version>
         <formatter-plugin.version>2.29.0</formatter-plugin.version>
         <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
-        <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
+        <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
         <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
-        <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
-        <maven-enforcer-plugin.version>3.6.3</maven-enforcer-plugin.version>
-        <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
-        <maven-jar-plugin.version>3.5.0</maven-jar-plugin.version>
+        <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
+        <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
+        <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
+        <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
         <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
         <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
-        <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
-        <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
-        <protobuf-plugin.version>5.1.12</protobuf-plugin.version>
+        <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
+        <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
+        <protobuf-plugin.version>5.1.14</protobuf-plugin.version>
 
         <!-- The tiers of tests (docs/internals/building.md#tiers). A profile switches each on; "off" is a tag that no test has. -->
         <roster.tier.core>core</roster.tier.core>
@@ -939,6 +939,7 @@
                 <configuration>
                     <parameters>true</parameters>
                     <fork>${roster.compiler.fork}</fork>
+                    <executable>${java.home}/bin/javac</executable>
                     <showWarnings>true</showWarnings>
                     <failOnWarning>${roster.fail-on-warning}</failOnWarning>
                     <compilerArgs>

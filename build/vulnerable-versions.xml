@@ -40,6 +40,7 @@
                 <!-- The counterparts of 4.0.7 and 7.0.8: https://github.com/camunda/camunda/pull/55664 -->
                 <include>org.springframework.boot:spring-boot:[3.5.15,3.6)</include>
                 <include>org.springframework:spring-expression:[6.2.19,6.3)</include>
+                <include>org.springframework:spring-web*:[6.2.19,6.3)</include>
                 <!-- Comes with Spring Cloud. The page on Spring Security above names other modules only. -->
                 <include>org.springframework.security:spring-security-crypto:[6.5.11,6.6)</include>
             </includes>

@@ -24,6 +24,17 @@
         <roster.errorprone>-XDroster.generated=true</roster.errorprone>
     </properties>
 
+    <!-- Spring Boot 3.5 manages a vulnerable version, which comes only with optional dependencies here. -->
+    <dependencyManagement>
+        <dependencies>
+            <dependency>
+                <groupId>com.fasterxml.jackson.core</groupId>
+                <artifactId>jackson-databind</artifactId>
+                <version>2.21.9</version>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
+
     <dependencies>
         <dependency>
             <groupId>dev.roster</groupId>
