@@ -31,6 +31,8 @@ final class RosterDockerComposeConnectionDetailsFactory
         private final List<URI> addresses;
         private final @Nullable SslBundle sslBundle;
 
+        // The replacement of get(int) is missing before Spring Boot 4.2.1.
+        @SuppressWarnings("removal")
         Details(RunningService service) {
             super(service);
             sslBundle = getSslBundle(service);

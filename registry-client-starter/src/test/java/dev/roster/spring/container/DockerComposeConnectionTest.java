@@ -54,6 +54,12 @@ class DockerComposeConnectionTest {
         public ConnectionPorts ports() {
             return new ConnectionPorts() {
                 @Override
+                public int get(int containerPort, String protocol) {
+                    return get(containerPort);
+                }
+
+                @Override
+                @SuppressWarnings("removal")
                 public int get(int containerPort) {
                     assertThat(containerPort).isEqualTo(7400);
                     return 32768;
