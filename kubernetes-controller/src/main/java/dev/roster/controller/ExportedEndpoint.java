@@ -45,6 +45,7 @@ record ExportedEndpoint(String cluster, Service service, Endpoint endpoint, Endp
      * @param problems gets the reasons why endpoints are left out
      * @throws SyncException if it is not known which endpoints are meant
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     static List<ExportedEndpoint> of(String cluster, Service service, List<EndpointSlice> slices,
             Consumer<String> problems) {
         String subject = "Service " + Cache.metaNamespaceKeyFunc(service);

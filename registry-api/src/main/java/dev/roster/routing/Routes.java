@@ -68,6 +68,7 @@ public final class Routes<T> {
      * Returns the shares of requests that no rule decides; at least one. A running canary comes first, so that its users
      * stay with it when its share grows.
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<Share<T>> withoutRule() {
         List<T> accepted = accepted(serving);
         CanaryPlan plan = rules.canary();

@@ -101,6 +101,7 @@ class ReplaceController {
     }
 
     /** None if they are more than a change set holds. An item that has changed since the preview gets a draft that says so. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static Map<String, DraftRequest> drafts(String ns, Replacement replacement, List<String> items, Api api) {
         if (!replacement.valid() || items.size() > Occurrences.MAX_ITEMS) {
             return Map.of();

@@ -100,6 +100,7 @@ final class Events implements Load {
     private final class Watchers implements GrpcConnection.Listener {
 
         @Override
+        @SuppressWarnings("IfChainToSwitch")
         public void message(ByteBuffer message) throws IOException {
             long now = System.nanoTime();
             while (message.hasRemaining()) {

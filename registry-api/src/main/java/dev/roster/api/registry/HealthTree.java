@@ -23,6 +23,7 @@ public record HealthTree(String status, @Nullable String group, List<ComponentHe
 
     static final String UP = "UP";
 
+    @SuppressWarnings("BoxingComparator")
     private static final Comparator<ComponentHealth> BY_IMPORTANCE = Comparator.comparing(ComponentHealth::up)
             .thenComparing(ComponentHealth::ignored).thenComparing(component -> component.path().split("/").length)
             .thenComparing(ComponentHealth::path);

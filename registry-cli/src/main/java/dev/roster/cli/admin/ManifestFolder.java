@@ -28,6 +28,7 @@ public final class ManifestFolder {
     private int left = MAX_BYTES;
 
     /** Returns the text of a file, of the manifests below a folder, or of standard input for {@code -}. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     Map<String, String> manifests(Path source) throws IOException, Refused {
         if (source.toString().equals("-")) {
             return Map.of("(standard input)", read(source, System.in));

@@ -45,6 +45,7 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
      *
      * @param together all documents that are published with it
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public static List<Diagnostic> check(NamespaceApi api, Document document, List<Document> together) {
         String file = document.file();
         Optional<Diagnostic> marker = document

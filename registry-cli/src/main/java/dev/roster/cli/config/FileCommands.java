@@ -145,6 +145,7 @@ final class FileCommands {
                                     staged.content(), one.file(), one.text())));
         }
 
+        @SuppressWarnings("MixedMutabilityReturnType")
         private static List<String> lines(NamespaceApi api, Document document) {
             String before = document.current() == null ? "" : document.current().content();
             String name = document.item()

@@ -195,6 +195,7 @@ public final class PropertyHolders implements LiveProperties, InstantiationAware
         return value;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isSame(@Nullable Object one, @Nullable Object other) {
         return one == other;
     }

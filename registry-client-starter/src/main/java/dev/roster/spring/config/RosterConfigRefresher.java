@@ -60,6 +60,7 @@ final class RosterConfigRefresher implements ApplicationListener<ApplicationRead
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void onApplicationEvent(ApplicationReadyEvent event) {
         if (event.getApplicationContext() == context) {
             source.onChange(this::changed);

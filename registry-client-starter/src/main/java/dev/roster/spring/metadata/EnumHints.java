@@ -54,6 +54,7 @@ final class EnumHints {
         return hints.length() == 0 ? Optional.empty() : Optional.of(hints.toString().getBytes(StandardCharsets.UTF_8));
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static List<String> constants(String className, ClassLoader loader) throws IOException {
         List<String> constants = new ArrayList<>();
         try (InputStream in = loader.getResourceAsStream(className.replace('.', '/') + ".class")) {

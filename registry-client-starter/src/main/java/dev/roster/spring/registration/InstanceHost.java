@@ -113,6 +113,7 @@ record InstanceHost(String name, String origin, boolean askedFor) {
     }
 
     /** Returns the first address of an interface, link-local ones last, IPv4 before IPv6. */
+    @SuppressWarnings("BoxingComparator")
     private static InetAddress addressOf(String interfaceName) {
         try {
             NetworkInterface found = NetworkInterface.getByName(interfaceName);

@@ -25,6 +25,7 @@ final class UnknownSettings implements IgnoredSettingsSource {
     }
 
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<IgnoredSetting> ignoredSettings() {
         StarterProperties known = StarterProperties.load().orElse(null);
         if (known == null) {

@@ -98,6 +98,7 @@ final class FlagSetReader {
                 (state + " " + variants + fallback + compiler.fingerprint(targeting)).hashCode());
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private Map<String, Object> variants(String path, @Nullable Object given) {
         Map<String, @Nullable Object> fields = FlagJson.fields(given);
         if (fields.isEmpty()) {

@@ -145,6 +145,7 @@ class StoreConfiguration {
     }
 
     @Bean
+    @SuppressWarnings("ReferenceEquality")
     ApplicationListener<ContextClosedEvent> closingListener(AtomixReplicator replicator, ApplicationContext own) {
         return event -> {
             if (event.getApplicationContext() == own) {

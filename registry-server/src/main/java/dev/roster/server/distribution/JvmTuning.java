@@ -78,6 +78,7 @@ public record JvmTuning(List<String> options, boolean linux, int processors, lon
     }
 
     /** Returns the options to add, none of which the user has set. None at all means that this JVM goes on. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<String> choose(AotCache cache, Consumer<String> notices) {
         // The first is also the mark of a restarted JVM, whatever value of that property wins.
         if (options.contains(OFF) || !has("-XX:Flags=")) {

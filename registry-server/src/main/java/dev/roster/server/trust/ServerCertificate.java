@@ -104,6 +104,7 @@ public final class ServerCertificate {
         return CertificateMetrics.end(bundle.getStores().getKeyStore(), bundle.getKey().getAlias());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static String reason(Exception e) {
         Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
         return e.getMessage() == null || e == cause

@@ -136,6 +136,7 @@ public final class ItemDecoders {
     }
 
     /** Property sources are equal by name. */
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isSame(Object one, @Nullable Object other) {
         return one == other;
     }

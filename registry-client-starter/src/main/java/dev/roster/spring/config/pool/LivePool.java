@@ -80,6 +80,7 @@ final class LivePool {
     }
 
     /** Validates the properties, and leaves the change of the pool to the pending changes. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<Effect> prepare(Set<String> changed, PendingChanges pending) {
         if (pool.isClosed() || !properties.concern(changed)) {
             return List.of();

@@ -50,6 +50,7 @@ record Difference(List<Field> path, @Nullable Object before, @Nullable Object af
         return new Comparison(true).isSame(one, other);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     static boolean isIdentical(@Nullable Object one, @Nullable Object other) {
         return one == other;
     }

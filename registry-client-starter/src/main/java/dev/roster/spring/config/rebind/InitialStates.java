@@ -75,6 +75,7 @@ public final class InitialStates
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void onApplicationEvent(ApplicationReadyEvent event) {
         if (event.getApplicationContext() == context) {
             beans().values().forEach(PropertiesBean::applicationReady);

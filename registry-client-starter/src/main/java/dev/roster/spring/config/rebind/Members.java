@@ -59,6 +59,7 @@ final class Members {
         return KNOWN.computeIfAbsent(object.getClass(), Members::new);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     static boolean isOfJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
     }

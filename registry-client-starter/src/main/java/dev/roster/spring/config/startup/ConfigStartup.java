@@ -314,6 +314,7 @@ final class ConfigStartup {
                 .findFirst().map(name -> beans.getBean(name, RosterConnectionDetails.class)).orElse(null);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void promote(Connection open, ConfigurableApplicationContext context) {
         promoted = true;
         ImportedItems items = open.items;

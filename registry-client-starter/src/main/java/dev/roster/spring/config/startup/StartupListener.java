@@ -26,6 +26,7 @@ final class StartupListener implements ApplicationListener<SpringApplicationEven
     private @Nullable SpringApplication application;
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void onApplicationEvent(SpringApplicationEvent event) {
         // No earlier event, since BootVersionCheck must come first.
         if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {

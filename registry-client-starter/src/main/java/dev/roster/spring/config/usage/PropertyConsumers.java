@@ -145,6 +145,7 @@ public final class PropertyConsumers {
      *
      * @param inAnnotation whether an annotation accounts for the placeholders that were resolved with it
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<PropertyUse> of(Change change, boolean inAnnotation) {
         if (LibraryProperties.selectsItems(change.name())) {
             return List.of(new PropertyUse(PropertyState.NOT_USED, null,
@@ -197,6 +198,7 @@ public final class PropertyConsumers {
         return bound.contains(property);
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<PropertyUse> ofProperties(DefinedBean bean, PropertyPath path, Change change) {
         boolean own = copies.isOwn(bean.type().getName());
         List<PropertyUse> uses = new ArrayList<>();

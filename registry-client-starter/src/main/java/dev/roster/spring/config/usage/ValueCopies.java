@@ -184,6 +184,7 @@ final class ValueCopies {
     }
 
     /** Returns the copies of a property of a bean that a refresh binds again. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<PropertyUse> ofProperty(DefinedBean bean, PropertyPath path) {
         List<PropertyPath.Step> steps = path.steps().stream().takeWhile(step -> isOwn(step.owner().getName())).toList();
         if (steps.isEmpty() || steps.stream().flatMap(step -> step.accessors().stream())

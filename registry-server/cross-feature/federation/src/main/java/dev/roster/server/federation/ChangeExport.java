@@ -114,6 +114,7 @@ public final class ChangeExport {
     }
 
     /** Filters by read access, so that one denied namespace does not block the others. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static List<NamespaceName> readable(Caller caller, String field, @Nullable List<String> names, Kind kind,
             Map<String, AccessScope> refused) {
         if (names == null) {

@@ -97,6 +97,7 @@ public final class Dependencies {
         return names;
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private Map<Streams, Integer> countProtocolClients(NamespaceName namespace, @Nullable String around,
             ProtocolReaders.Usage usage) {
         if (usage.clients().isEmpty()) {

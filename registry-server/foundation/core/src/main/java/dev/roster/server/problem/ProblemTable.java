@@ -10,6 +10,7 @@ public final class ProblemTable {
     private final List<ProblemMapping<?>> mappings;
 
     /** Rejects mappings whose exception families overlap. */
+    @SuppressWarnings("ReferenceEquality")
     public ProblemTable(List<ProblemMapping<?>> mappings) {
         this.mappings = List.copyOf(mappings);
         for (ProblemMapping<?> one : mappings) {

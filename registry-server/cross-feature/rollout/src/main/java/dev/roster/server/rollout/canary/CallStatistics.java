@@ -150,6 +150,7 @@ public final class CallStatistics {
     }
 
     /** Skips names that no service can have: an application passes any host name to its load balancer. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static List<Reported> withoutInstance(NamespaceName namespace, @Nullable Map<String, Integer> counts) {
         if (counts == null) {
             return List.of();

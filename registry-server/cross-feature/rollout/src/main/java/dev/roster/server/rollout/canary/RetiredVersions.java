@@ -29,6 +29,7 @@ final class RetiredVersions {
 
     private record Look(Instant at, Map<String, Instant> absentSince) {}
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     Set<String> of(ReadView view, ServiceKey service, Instant now) {
         Look last = looks.get(service);
         if (last != null && now.isBefore(last.at.plus(BETWEEN_LOOKS))) {

@@ -32,6 +32,7 @@ public final class FlagSetKind implements ItemKind {
     }
 
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<CheckFinding> check(Document document) {
         if (document.format() != DocumentFormat.JSON && document.format() != DocumentFormat.YAML) {
             return List.of(

@@ -80,6 +80,7 @@ public final class RoutingKind implements ItemKind {
         return warnings;
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static List<CheckFinding> warnings(Document document, CanaryPlan canary, RegisteredService service) {
         List<RegisteredInstance> serving = RoutingItems.serving(service);
         KnownVersions known = KnownVersions.in(service.definition().metadata());

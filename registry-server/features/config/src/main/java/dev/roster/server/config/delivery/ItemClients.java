@@ -119,6 +119,7 @@ public final class ItemClients {
     public record Reader(String application, List<String> profiles) {}
 
     /** Counts an item's listed subscribers by application, for the most frequent ones. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public Map<String, Integer> byApplication(Caller caller, ItemKey item) {
         if (new ConfigView(store.view()).currentSince(item).isEmpty()) {
             return Map.of();

@@ -142,6 +142,7 @@ final class PropertiesEditor implements SyntaxEditor {
     }
 
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<Edit> delete(String name, boolean single, @Nullable Element element) {
         List<Entry> removed = below(name).stream().filter(entry -> !single || entry.key().equals(name)).toList();
         Entry list = listOf(name);

@@ -152,6 +152,7 @@ final class YamlEditor implements SyntaxEditor {
         return List.of(source.with(splices));
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<Edit> overwrite(Place place, NewValue value) {
         SourceNode old = place.value();
         boolean inFlow = place.inFlow() || (old.isFlow() && !value.isScalar());

@@ -22,6 +22,7 @@ public final class GrayWarnings {
     }
 
     /** Returns the warnings of a release; none once it has ended. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<GrayWarning> of(Caller caller, Trial trial) {
         GrayRelease release = trial.release();
         Count count = trial.count();
@@ -36,6 +37,7 @@ public final class GrayWarnings {
         return warnings;
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<GrayWarning> missingInstances(Caller caller, GrayRelease release) {
         List<GrayStep> steps = release.plan().steps();
         Set<String> missing = new HashSet<>();

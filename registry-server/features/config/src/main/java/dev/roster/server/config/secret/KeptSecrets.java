@@ -149,6 +149,7 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
         }
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     static Map<Property, Slot> slots(DocumentFormat format, String content) {
         if (SecretVault.isMarkedUp(format) || content.isEmpty()) {
             return Map.of();

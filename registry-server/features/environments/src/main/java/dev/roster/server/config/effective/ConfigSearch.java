@@ -155,6 +155,7 @@ public final class ConfigSearch {
         return DocumentProperties.read(release.entry().format(), release.content()).properties();
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static List<Hit> lines(Release release, SearchQuery query) {
         if (!query.inText(release.content())) {
             return List.of();

@@ -251,6 +251,7 @@ public final class MetadataSupply {
     }
 
     /** Returns the changes that replace an application's builds and delete the files that no manifest names then. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static Map<Key, Value> replace(ReadView view, ApplicationName application, SuppliedBuilds before,
             SuppliedBuilds next) {
         if (next.equals(before)) {

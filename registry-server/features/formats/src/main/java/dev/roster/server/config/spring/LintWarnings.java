@@ -45,6 +45,7 @@ public final class LintWarnings {
     private LintWarnings() {}
 
     /** Returns the warnings for a publishable document. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     public static List<DocumentError> of(DocumentFormat format, String content) {
         List<DocumentError> found = new ArrayList<>(format.surprises(content));
         if (!SPRING.matcher(content).find() && !UPPER_SNAKE.matcher(content).find()) {

@@ -41,6 +41,7 @@ public final class Placeholders {
         return text.contains(START) ? List.copyOf(open(text, 0)) : List.of();
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private Set<String> open(String text, int depth) {
         if (depth == MOST || count(text) > MOST) {
             return Set.of();

@@ -34,6 +34,7 @@ public final class FolderStorage implements Storage {
     }
 
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<StoredFile> list(String prefix) throws IOException {
         List<StoredFile> files = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, prefix + "*")) {

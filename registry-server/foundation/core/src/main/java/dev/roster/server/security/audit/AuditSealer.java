@@ -167,6 +167,7 @@ public final class AuditSealer {
         }
     }
 
+    @SuppressWarnings("BoxingComparator")
     private static List<KeyValue> inOrder(List<KeyValue> entries) {
         return entries.stream()
                 .sorted(Comparator.comparing((KeyValue one) -> one.created().value()).thenComparing(KeyValue::key))

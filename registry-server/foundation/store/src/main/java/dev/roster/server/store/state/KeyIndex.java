@@ -71,6 +71,7 @@ final class KeyIndex {
      * Returns a copy of {@link #in}. It finds the end by identity instead of reading each key, so only the thread that
      * writes may call it.
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<KeyChain> list(KeyRange range) {
         Key to = range.to();
         if (to == null || range.isSingleKey() || range.from().compareTo(to) >= 0) {

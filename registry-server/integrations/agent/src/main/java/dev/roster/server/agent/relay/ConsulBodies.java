@@ -42,6 +42,7 @@ final class ConsulBodies {
     }
 
     /** Returns the checks that a write defines, by ID. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     static Map<String, JsonNode> checks(ConsulWrite write) {
         if (write.kind() != Kind.REGISTRATION) {
             return Map.of();

@@ -63,6 +63,7 @@ record ConsulWrite(Kind kind, String service, String check, String target, Strin
         return name.replace("_", "").toLowerCase(Locale.ROOT);
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static Map<String, String> ids(byte[] body) {
         Map<String, String> ids = new HashMap<>();
         try (JsonParser json = Wire.JSON.createParser(body)) {

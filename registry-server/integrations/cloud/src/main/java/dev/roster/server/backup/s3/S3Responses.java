@@ -60,6 +60,7 @@ final class S3Responses {
     }
 
     /** Returns the text of the root's children by name, and passes each {@code Contents} element to the consumer. */
+    @SuppressWarnings("IfChainToSwitch")
     private static Map<String, String> read(byte[] xml, String root, Consumer<Map<String, String>> contents)
             throws XMLStreamException {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();

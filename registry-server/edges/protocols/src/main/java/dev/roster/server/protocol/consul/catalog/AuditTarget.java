@@ -15,6 +15,7 @@ final class AuditTarget {
     }
 
     /** Returns fields of the body; the map gives the field for each name in the log. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     static Map<String, String> of(Request request, Map<String, String> fields) {
         try {
             Fields body = request.json();

@@ -116,6 +116,7 @@ final class Parser {
     }
 
     /** Returns the parts of a selector. A value without quotes looks the same, and one in quotes is a single part. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<String> operand() {
         if (isNext("\"") || isNext("`")) {
             return List.of(quoted());

@@ -80,6 +80,7 @@ final class ElectionGuard {
                 .withLastLogIndex(last.index()).withLastLogTerm(last.term()).build());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     CompletableFuture<VoteResponse> vote(MemberId member, VoteRequest request) {
         if (candidacy != raft.getRaftRole()) {
             candidacy = raft.getRaftRole();

@@ -174,6 +174,7 @@ final class ReplicationGuard {
         return new CompletableFuture<>();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private <R extends RaftResponse> CompletableFuture<R> exchange(RaftMemberContext state,
             Supplier<CompletableFuture<R>> send, Consumer<R> onResponse, Runnable onFailure) {
         RaftRole leadership = raft.getRaftRole();

@@ -42,6 +42,7 @@ final class SnapshotOffer {
         return installed;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private boolean isCurrent() {
         return raft.getRaftRole() == leadership && raft.getCluster().getMemberState(member) == state;
     }

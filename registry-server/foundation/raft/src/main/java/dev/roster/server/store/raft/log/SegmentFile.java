@@ -64,6 +64,7 @@ public final class SegmentFile {
     }
 
     /** Returns the files of a log; those without a header come last. */
+    @SuppressWarnings("BoxingComparator")
     public static List<Path> list(Path directory, String log) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.getFileName().toString().matches(log + "-\\d+\\.log"))

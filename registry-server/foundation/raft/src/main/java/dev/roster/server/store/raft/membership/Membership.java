@@ -106,6 +106,7 @@ public final class Membership {
     }
 
     /** Starts a change once no replica is being added or removed, so that autoscaling never gets it rejected as busy. */
+    @SuppressWarnings("ReferenceEquality")
     CompletableFuture<Void> afterReplicas(Supplier<CompletableFuture<Void>> change) {
         return replicaChange.isDone() || changing != raft.getRaftRole()
                 ? change.get()
@@ -198,6 +199,7 @@ public final class Membership {
         return CompletableFuture.failedFuture(new MembershipRefusedException(reason, message));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private CompletableFuture<Void> make(MembershipChange change,
             Function<RaftRole, CompletableFuture<? extends RaftResponse>> request) {
         RaftRole leader = raft.getRaftRole();

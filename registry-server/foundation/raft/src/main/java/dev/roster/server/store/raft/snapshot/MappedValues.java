@@ -36,6 +36,7 @@ final class MappedValues {
     private final Cleaner.Cleanable unmap;
     private final MemorySegment mapping;
 
+    @SuppressWarnings("MustBeClosedChecker")
     MappedValues(Path file, FatalHandler fatal) throws IOException {
         this.file = file;
         this.fatal = fatal;

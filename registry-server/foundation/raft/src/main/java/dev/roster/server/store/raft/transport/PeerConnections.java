@@ -85,6 +85,7 @@ final class PeerConnections {
      * Returns the open connections to an address, or none if one of them has missed a probe. While the result is the same
      * and not empty, the same process is responding there.
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     Set<?> responsive(Address to) {
         Set<Connection> open = new HashSet<>();
         for (Connection connection : verified) {
