@@ -135,7 +135,8 @@ public final class GrayReleases {
                 new ConfigView(view).getRelease(item).entry().version(), plan, null))).getFirst();
         made.clear();
         made.add(release);
-        return List.of(new PutKey(GrayMark.of(item), GrayRecord.write(release)));
+        return Stream.concat(Stream.of(new PutKey(GrayMark.of(item), GrayRecord.write(release))),
+                heldSteps().atStart(release).stream()).toList();
     }
 
     /** Returns a group whose step is just beginning, with the clients of that step. */

@@ -52,8 +52,24 @@ final class HeldSteps {
         ItemSubscribers clients = reports.subscribers(release.item());
         Optional<Hold> hold = find(release);
         Instant since = bakingSince(release, hold);
-        return new Trial(release, clients, evidence(release, clients, hold.isPresent(), since.plus(release.bake())),
-                since);
+        return new Trial(release, clients,
+                evidence(release, clients, hold.isPresent() || hadClients(release), since.plus(release.bake())), since);
+    }
+
+    /** The only client may stop between the beginning of a step and the first look at it. */
+    private static boolean hadClients(GrayRelease release) {
+        Audience audience = release.audience();
+        return (audience != null && audience.known() > 0)
+                || release.timeline().stream().anyMatch(event -> event.count().tried() > 0);
+    }
+
+    /** Returns the operation that holds the first step of a release without an audience, if clients can report on it. */
+    Optional<Operation> atStart(GrayRelease release) {
+        return release.audience() == null && release.plan().automatic()
+                && reports.subscribers(release.item()).canReport()
+                        ? Optional
+                                .of(new PutKey(key(release), new ValueWriter(VERSION).optionalInstant(null).toValue()))
+                        : Optional.empty();
     }
 
     private Evidence evidence(GrayRelease release, ItemSubscribers clients, boolean hadClients, Instant baked) {

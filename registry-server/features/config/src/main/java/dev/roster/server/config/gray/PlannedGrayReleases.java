@@ -38,7 +38,8 @@ public final class PlannedGrayReleases implements PlannedReleases {
                 true, 0, 0, 0);
         return new Operation.PutKey(GrayMark.of(change.item()), GrayRecord
                 .write(GrayRelease.started(change.item(), staged, baseVersion, plan,
-                        new Audience(change.group(), 0, Set.of(), 0, 0))));
+                        new Audience(change.group(), 0, Set.of(), 0,
+                                reports.subscribers(change.item()).serving().size()))));
     }
 
     @Override
