@@ -5,6 +5,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.Txn;
 import java.time.Duration;
@@ -264,6 +265,11 @@ public final class Reserve {
     private long grown(Owner owner) {
         Growth known = growth;
         return known == null ? 0 : known.of(owner);
+    }
+
+    /** Returns whether a write has failed because the store or its disk is full. */
+    public static boolean isLackOfRoom(Throwable failure) {
+        return failure instanceof StateFullException || failure instanceof StoreFullException;
     }
 
     private StateFullException refusal(String reason) {

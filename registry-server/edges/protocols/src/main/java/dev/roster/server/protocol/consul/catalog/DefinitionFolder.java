@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.capacity.Reserve;
 import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryException;
@@ -10,8 +11,6 @@ import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import dev.roster.server.store.StoreException.StateFullException;
-import dev.roster.server.store.StoreException.StoreFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -95,7 +94,10 @@ public final class DefinitionFolder {
         try {
             audited("instance.register", key, () -> registrar.register(CALLER, seen, service, true));
             troubles.noteUnsupported(CALLER, service.checks());
-        } catch (RegistryException | InvalidArgumentException | StateFullException | StoreFullException e) {
+        } catch (RuntimeException e) {
+            if (!(e instanceof RegistryException || e instanceof InvalidArgumentException || Reserve.isLackOfRoom(e))) {
+                throw e;
+            }
             // Continue the round: its removals may free the missing capacity.
             troubles.note(OperatorWarnings.Kind.REFUSED_REGISTRATION, CALLER,
                     service.id() + " is not registered as its file says: " + e.getMessage());
