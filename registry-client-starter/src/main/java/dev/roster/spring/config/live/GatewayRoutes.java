@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.cloud.gateway.config.GatewayProperties;
 import org.springframework.cloud.gateway.event.FilterArgsEvent;
@@ -44,7 +45,7 @@ public final class GatewayRoutes implements LiveProperties {
 
     /** Failures that a route's definition causes, as opposed to those of a discovery client or a route repository. */
     private static final List<Class<? extends Throwable>> INVALID = List.of(IllegalArgumentException.class,
-            BindException.class, ExpressionException.class);
+            BindException.class, ExpressionException.class, NoSuchBeanDefinitionException.class);
 
     private final ApplicationContext context;
     private final GatewayBuilds builds = new GatewayBuilds();
