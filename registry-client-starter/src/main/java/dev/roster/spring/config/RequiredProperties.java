@@ -42,8 +42,8 @@ final class RequiredProperties {
     private static final Pattern PLACEHOLDER = Pattern
             .compile("(?<!\\\\)\\$\\{([^${}:]+)(:(?:[^{}]|\\{[^{}]*})*+)?}");
     private static final String DATABASE_URL = "spring.datasource.url";
-    private static final List<String> EMBEDDED_DATABASES = List.of("org.h2.Driver", "org.hsqldb.jdbc.JDBCDriver",
-            "org.apache.derby.jdbc.EmbeddedDriver");
+    /** With it, Spring Boot starts on an embedded database if there is no URL. */
+    private static final String EMBEDDED_DRIVER = "org.h2.Driver";
 
     private final ConfigurableApplicationContext context;
     private final ConfigRefresh refresher;
@@ -115,8 +115,7 @@ final class RequiredProperties {
         return context.containsBeanDefinition("dataSource")
                 && DefinedBean.of(context.getBeanFactory(), "dataSource")
                         .filter(bean -> bean.maker().getName().startsWith("org.springframework.boot.")).isPresent()
-                && EMBEDDED_DATABASES.stream()
-                        .noneMatch(driver -> ClassUtils.isPresent(driver, context.getClassLoader()));
+                && !ClassUtils.isPresent(EMBEDDED_DRIVER, context.getClassLoader());
     }
 
     private void require(String name, String by, @Nullable String through) {
