@@ -147,7 +147,8 @@
         <spring-cloud-config.version>5.1.1</spring-cloud-config.version>
         <sshd.version>2.21.0</sshd.version>
         <nacos.version>2.5.2</nacos.version>
-        <zookeeper.version>3.10.0</zookeeper.version>
+        <!-- The client of 3.10.0 cannot remove all watches under a chroot, whatever the server. -->
+        <zookeeper.version>3.9.6</zookeeper.version>
 
         <build-helper-plugin.version>3.9.1</build-helper-plugin.version>
         <exec-plugin.version>3.8.1</exec-plugin.version>
