@@ -158,7 +158,8 @@ class StartTrialTest {
         await().atMost(SOON).untilAsserted(() -> {
             assertThat(report(context, "orders")).extracting(Report::applied, Report::rejected).containsExactly(2L,
                     null);
-            assertThat(applications.lastGood().resolve("default-orders.json.rejected")).doesNotExist();
+            assertThat(applications.lastGood().resolve("default-orders.json.rejected")).content()
+                    .as("the record needs a restart").contains("kind=UNPROVEN");
         });
     }
 

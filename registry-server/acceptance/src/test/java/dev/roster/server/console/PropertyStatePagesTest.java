@@ -19,7 +19,8 @@ class PropertyStatePagesTest extends CatalogTest {
 
         open("/configs/orders");
         assertThat(textOf(".verdict"))
-                .isEqualTo("1 of 1 client loaded the current version. 1 client needs a restart.");
+                .isEqualTo("1 of 1 client loaded the current version. 1 client needs a restart."
+                        + " Untried: no instance has started with this version yet.");
         assertThat(browser.rows("#properties table")).containsExactly(
                 List.of("url", "Needs a restart dataSource", "2", "127.0.0.1:81"),
                 List.of("port", "Overridden command line", "2", "127.0.0.1:81"),
@@ -91,7 +92,8 @@ class PropertyStatePagesTest extends CatalogTest {
         reportStates("orders", 81, 2, RESTART);
         open("/releases/orders/2");
         assertThat(textOf(".verdict")).isEqualTo("Not tested yet: 1 of 1 client loaded it."
-                + " 1 client needs a restart. Waiting until 1 client has tested it.");
+                + " 1 client needs a restart. Untried: no instance has started with this version yet."
+                + " Waiting until 1 client has tested it.");
         assertThat(textOf("#properties tbody")).isEqualTo("url Needs a restart dataSource 2 127.0.0.1:81");
 
         reportStates("orders", 81, 2, LIVE);

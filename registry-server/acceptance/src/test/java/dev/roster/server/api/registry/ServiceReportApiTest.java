@@ -26,7 +26,7 @@ class ServiceReportApiTest extends ServerTest {
         assertThat(first.services()).extracting(ServiceHealth::name).containsExactly("y-down");
         assertThat(first.services().getFirst().concern()).satisfies(concern -> {
             assertThat(concern.kind()).isEqualTo(ConcernKind.NONE_UP);
-            assertThat(concern.text()).isEqualTo("none of 1 takes traffic");
+            assertThat(concern.text()).isEqualTo("none of 1 is healthy");
         });
         assertThat(first.total()).isEqualTo(3);
         assertThat(first.count(ServiceNeed.ATTENTION)).isEqualTo(2);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class SpringDocumentsTest {
@@ -107,7 +108,13 @@ class SpringDocumentsTest {
                 List<TreeSet<String>> own = names(format, content);
                 SpringDocuments boot = SpringDocuments.load(format, content);
                 List<TreeSet<String>> names = boot.documents().stream()
-                        .map(document -> new TreeSet<>(document.properties().keySet())).filter(one -> !one.isEmpty())
+                        .map(document -> document.properties().keySet().stream()
+                                // From 4.2.1 on, Boot keeps escaped blanks around a key, which its binder ignores.
+                                // Stored secrets are bound to names without them.
+                                .map(name -> format == DocumentFormat.PROPERTIES ? name.trim() : name)
+                                .filter(name -> format != DocumentFormat.PROPERTIES || !name.isEmpty())
+                                .collect(Collectors.toCollection(TreeSet::new)))
+                        .filter(one -> !one.isEmpty())
                         .toList();
                 if (!own.equals(names) || boot.flaw() != null) {
                     differences.add(
