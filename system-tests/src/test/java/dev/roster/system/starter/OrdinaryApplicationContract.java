@@ -76,7 +76,6 @@ abstract class OrdinaryApplicationContract {
     void prepare(@TempDir Path directory) throws IOException {
         admin = roster.client();
         admin.configs().create(NAME, new PublishRequest(ConfigFormat.PROPERTIES, document(Map.of()), null));
-        admin.configs().create(NAME + "-prod", new PublishRequest(ConfigFormat.PROPERTIES, POOL_SIZE + "=7", null));
         billing = new Application(roster, "default", NAME, line, directory);
         chromium = new Chromium();
         console = chromium.window(roster.address(), false);
@@ -106,6 +105,8 @@ abstract class OrdinaryApplicationContract {
     @Test
     @Order(2)
     void keepsItsOtherItemsWhenThatOfAProfileIsDenied() throws Exception {
+        // Only now, since it would have stopped the start.
+        admin.configs().create(NAME + "-prod", new PublishRequest(ConfigFormat.PROPERTIES, POOL_SIZE + "=7", null));
         assertThat(billing.get("/observed")).contains("\"maxAmount\":500", "jdbc:h2:mem:first", "\"poolSize\":10");
         soon(() -> assertThat(instance().metadata()).containsEntry("roster.config.denied",
                 "application-prod,billing-prod"));
@@ -155,11 +156,12 @@ abstract class OrdinaryApplicationContract {
 
     @Test
     @Order(6)
-    void staysListedWithoutTrafficWhileItIsDown() {
+    void isShownAsDownButKeepsItsCallersAsTheOnlyInstance() {
         publish(Map.of("bank.host", "nowhere"));
 
         soon(() -> assertThat(instance().status()).isEqualTo(InstanceStatus.DOWN));
-        assertThat(admin.registry().find(NAME)).as("what callers get").isEmpty();
+        soon(() -> assertThat(admin.registry().find(NAME).orElseThrow().instances()).as("what callers get")
+                .extracting(Instance::status).containsExactly(InstanceStatus.WARNING));
         assertThat(instance().failing()).singleElement().satisfies(indicator -> {
             assertThat(indicator.name()).isEqualTo("bank");
             assertThat(indicator.message()).contains("no route to https://***@nowhere/pay");
@@ -171,7 +173,7 @@ abstract class OrdinaryApplicationContract {
                 .contains("bank", "no route to https://***@nowhere/pay").doesNotContain("hunter2");
 
         publish(Map.of("bank.host", "bank"));
-        soon(() -> assertThat(admin.registry().find(NAME)).isPresent());
+        soon(() -> assertThat(instance().status()).isEqualTo(InstanceStatus.UP));
     }
 
     @Test
