@@ -171,7 +171,14 @@ final class Churn implements AutoCloseable {
                 take(index, new Step(0, state.registration(), status, state.weight()),
                         send("PUT", path + "/status", "{\"status\":\"" + status + "\"}"));
             } else {
-                take(index, Step.gone(0), send("DELETE", path, ""));
+                // A weight would return with the instance, but only once an upgrade is finalized.
+                if (state.weight() > 1) {
+                    take(index, new Step(0, state.registration(), state.status(), 1),
+                            send("DELETE", path + "/override", ""));
+                }
+                if (target.state.weight() == 1) {
+                    take(index, Step.gone(0), send("DELETE", path, ""));
+                }
             }
         }
 
