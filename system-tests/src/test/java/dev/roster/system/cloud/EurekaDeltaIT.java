@@ -96,6 +96,10 @@ class EurekaDeltaIT {
         if (was == null) {
             model.put(name, register(service, id));
         } else if (random.nextInt(3) == 0) {
+            if (was.drained) {
+                // It would return with the next instance of this name.
+                api.change("DELETE", inApi(service, id) + "/override", "");
+            }
             eureka.change("DELETE", "apps/" + name, "");
             model.remove(name);
         } else if (was.ofEureka && random.nextBoolean()) {
