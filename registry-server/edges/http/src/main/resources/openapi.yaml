@@ -2833,11 +2833,20 @@ paths:
       summary: Validate a document without publishing it
       description: |
         Publishes nothing. Reports violations of the item's schema and of the property metadata of its readers. A
-        document that its format does not allow is rejected as when it is published. Role reader.
+        document that its format does not allow, or with a new conflict marker or misspelled marker, is rejected as when
+        it is published. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
         - $ref: '#/components/parameters/compareSecrets'
+        - name: changedLines
+          in: query
+          description: Whether to leave out the warnings about lines that the current version has too
+          schema: {type: boolean, default: false}
+        - name: mark
+          in: query
+          description: Whether to return the document with the marker of a secret before each new plain password
+          schema: {type: boolean, default: false}
       requestBody:
         required: true
         content:
@@ -11576,6 +11585,16 @@ components:
         uncertainLines: {type: array, description: Changed lines that depend on a document which was not evaluated for every reader, items: {type: integer, format: int32}}
         forecasts: {type: array, items: {$ref: '#/components/schemas/PropertyForecast'}}
         rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}, description: Running clients that will reject a document; left out if none is known}
+        secrets: {$ref: '#/components/schemas/SecretAdvice'}
+    SecretAdvice:
+      type: object
+      description: Advice about the passwords of a document
+      required: [plainPasswords, toRotate]
+      properties:
+        plainPasswords: {type: array, items: {type: string}, description: 'The properties with a new password in plain text; none in a namespace that follows Git, where a marker would not protect it'}
+        marked: {type: string, description: 'The document with the marker of a secret before each of them, if `mark` is set'}
+        toRotate: {type: array, items: {type: string}, description: 'The properties that were published as plain text, and become a secret or a reference'}
+        notice: {type: string, description: 'Why to rotate them, as readable text'}
     PropertyForecast:
       type: object
       description: The state that an application which reads the item expects for a changed property
@@ -11642,7 +11661,7 @@ components:
         names: {type: array, description: 'A name that ends in `.*` stands for all properties below it', items: {type: string}}
     ConfigHint:
       type: object
-      description: Text that Spring applications may interpret unexpectedly; it can be published all the same
+      description: Text that Spring applications may interpret unexpectedly, or a new password in plain text; it can be published all the same
       required: [line, column, problem, expected]
       properties:
         line: {type: integer, format: int32, description: From 1}

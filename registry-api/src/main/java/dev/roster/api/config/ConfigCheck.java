@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param publishable whether it would be accepted
  * @param findings violations of the item's schema and of its application's property metadata
- * @param hints content that Spring applications interpret unexpectedly
+ * @param hints content that Spring applications interpret unexpectedly, and new passwords in plain text
  * @param comparison the properties of the current version against those of the document, with secrets masked; null if they were
  *     not compared
  * @param overrides the changed properties that applications which read the item would not get
@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  *     because their document, or a later one that sets them, could not be evaluated
  * @param forecasts what the applications that read the item expect the changes to do
  * @param rejections the running clients that will reject a document; null if none is known
+ * @param secrets advice about the passwords of the document; null if there is none
  */
 public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints,
         @Nullable ConfigComparison comparison, List<ConfigOverride> overrides, List<Integer> uncertainLines,
-        List<PropertyForecast> forecasts, @Nullable List<ClientRejection> rejections) {
+        List<PropertyForecast> forecasts, @Nullable List<ClientRejection> rejections,
+        @Nullable SecretAdvice secrets) {
 
     public ConfigCheck {
         findings = List.copyOf(findings);
@@ -31,6 +33,6 @@ public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, Lis
 
     /** Creates one without hints. */
     public ConfigCheck(boolean publishable, List<ConfigFinding> findings) {
-        this(publishable, findings, List.of(), null, List.of(), List.of(), List.of(), null);
+        this(publishable, findings, List.of(), null, List.of(), List.of(), List.of(), null, null);
     }
 }

@@ -9,6 +9,7 @@ import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.PropertyState;
 import dev.roster.api.config.PublishRequest;
+import dev.roster.api.config.SecretAdvice;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.Failures;
 import dev.roster.cli.connection.NamespaceApi;
@@ -29,8 +30,6 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
     /** The author of what the server does by itself. */
     static final String AUTOMATIC = "(automatic)";
     private static final Pattern FLAG_STATE = Pattern.compile("flags\\.(.+)\\.state");
-    /** A line of equals signs alone may underline a heading. */
-    private static final Pattern CONFLICT_MARKER = Pattern.compile("^(<{7}|>{7}|\\|{7})( |$)");
 
     public enum Severity {
         ERROR, WARNING, NOTE
@@ -44,20 +43,15 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
      * Returns all that the server's check says of a document.
      *
      * @param together all documents that are published with it
+     * @param allLines whether to warn about the lines that are published already, too
      */
     @SuppressWarnings("MixedMutabilityReturnType")
-    public static List<Diagnostic> check(NamespaceApi api, Document document, List<Document> together) {
+    public static List<Diagnostic> check(NamespaceApi api, Document document, List<Document> together,
+            boolean allLines) {
         String file = document.file();
-        Optional<Diagnostic> marker = document
-                .errorAt(CONFLICT_MARKER, "This is a Git conflict marker. Finish the merge")
-                .or(() -> ExposedSecrets.misspelledMarker(document));
-        if (marker.isPresent()) {
-            // Further remarks could quote the value.
-            return List.of(marker.get());
-        }
         ConfigCheck check;
         try {
-            check = request(api, document);
+            check = request(api, document, allLines);
         } catch (RosterRejectedException e) {
             if (e.is("unauthenticated")) {
                 throw e;
@@ -95,11 +89,9 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         rejections.stream().filter(one -> !isMoved(api, one.missing(), document, together))
                 .forEach(one -> all.add(of(file, Severity.ERROR, describe(one))));
         repeatsAFailure(api, document).ifPresent(all::add);
-        Optional.ofNullable(check.comparison()).ifPresent(comparison -> {
-            all.addAll(losses(file, comparison));
-            all.addAll(ExposedSecrets.renamed(document, comparison,
-                    check.hints().stream().map(one -> one.problem()).toList()));
-        });
+        Optional.ofNullable(check.comparison()).ifPresent(comparison -> all.addAll(losses(file, comparison)));
+        Optional.ofNullable(check.secrets()).map(SecretAdvice::notice)
+                .ifPresent(notice -> all.add(of(file, Severity.NOTE, notice)));
         return all;
     }
 
@@ -163,7 +155,12 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
     }
 
     static ConfigCheck request(NamespaceApi api, Document document) {
+        return request(api, document, false);
+    }
+
+    private static ConfigCheck request(NamespaceApi api, Document document, boolean allLines) {
         return api.ask(api.withText(api.post("/configs/{item}/check", document.item())).readOnly()
+                .query("changedLines", !allLines)
                 .body(new PublishRequest(document.format(), document.text(), null, null)), ConfigCheck.class);
     }
 

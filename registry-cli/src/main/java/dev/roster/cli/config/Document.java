@@ -17,10 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,17 +49,6 @@ public record Document(String file, String item, ConfigFormat format, String tex
 
     public boolean isUnchanged() {
         return current != null && current.format() == format && current.content().equals(text);
-    }
-
-    /** Reports the first line with a pattern. It ignores published lines, so that an intended one needs {@code --no-check} only once. */
-    Optional<Diagnostic> errorAt(Pattern pattern, String message) {
-        Set<String> published = current == null ? Set.of() : current.content().lines().collect(Collectors.toSet());
-        List<String> lines = text.lines().toList();
-        return IntStream.range(0, lines.size())
-                .filter(at -> pattern.matcher(lines.get(at)).find() && !published.contains(lines.get(at)))
-                .mapToObj(at -> new Diagnostic(file, at + 1, 1, Diagnostic.Severity.ERROR,
-                        message + "; --no-check publishes it as it is."))
-                .findFirst();
     }
 
     /** Returns the item's version, 0 if it does not exist. */

@@ -43,6 +43,9 @@ final class FileCommands {
         @Option(names = "--strict", description = "Fail on warnings too.")
         private boolean strict;
 
+        @Option(names = "--all-lines", description = "Also warn about lines that are published already.")
+        private boolean allLines;
+
         @Override
         protected Result run(NamespaceApi api) throws IOException, Refused {
             List<Diagnostic> all = new ArrayList<>();
@@ -76,7 +79,7 @@ final class FileCommands {
                     all.add(Diagnostic.of(file, Severity.ERROR, String.valueOf(e.getMessage())));
                 }
             }
-            all.addAll(0, read.stream().flatMap(one -> Diagnostic.check(api, one, read).stream()).toList());
+            all.addAll(0, read.stream().flatMap(one -> Diagnostic.check(api, one, read, allLines).stream()).toList());
             all.sort(Comparator.comparingInt(one -> files.indexOf(one.file())));
             if (count(all, Severity.ERROR) == 0 && !changed.isEmpty()) {
                 preview(api, changed).ifPresent(all::add);
@@ -145,19 +148,29 @@ final class FileCommands {
                                     staged.content(), one.file(), one.text())));
         }
 
+        /** Fails for an error whose line the server does not quote, such as a misspelled marker before a password. */
+        private static void requireShowable(NamespaceApi api, Document document) {
+            try {
+                Diagnostic.request(api, document);
+            } catch (RosterRejectedException e) {
+                if (!e.is("invalid-document")
+                        || e.problem().violations().stream()
+                                .allMatch(one -> one.value() == null || one.value().isEmpty())) {
+                    throw e;
+                }
+            }
+        }
+
         @SuppressWarnings("MixedMutabilityReturnType")
         private static List<String> lines(NamespaceApi api, Document document) {
             String before = document.current() == null ? "" : document.current().content();
             String name = document.item()
                     + (document.current() == null ? " (new)" : " (version " + document.version() + ")");
-            Optional<Diagnostic> marker = ExposedSecrets.misspelledMarker(document);
-            if (marker.isPresent()) {
-                return List.of(marker.get().toString());
-            }
             // Where a reference is gone, the file may have its value.
             boolean plain = document.mayHavePlainSecrets(api)
                     || ReferenceSyntax.count(document.text()) < ReferenceSyntax.count(before);
             if (!plain && !TextDiff.hasSecrets(before) && !TextDiff.hasSecrets(document.text())) {
+                requireShowable(api, document);
                 return TextDiff.unified(name, before, document.file(), document.storedText());
             }
             // Only the server can tell where a secret ends, and which plain value is one.

@@ -126,6 +126,7 @@ import dev.roster.api.config.PurgedVersions;
 import dev.roster.api.config.RequiredProperty;
 import dev.roster.api.config.ReviewRequest;
 import dev.roster.api.config.RollbackRequest;
+import dev.roster.api.config.SecretAdvice;
 import dev.roster.api.config.SecretKey;
 import dev.roster.api.config.SecretKeys;
 import dev.roster.api.config.SecretRotation;
@@ -307,7 +308,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             PromotedProperty.class, PromotionComparison.class, PromotionDraft.class, PromotionRequest.class,
             PromotionResult.class, PropertyMark.class,
             FeatureFlag.class, FeatureFlags.class, FlagStateRequest.class, FlagUsesRequest.class,
-            ConfigDifference.class, ConfigFinding.class, ConfigHint.class, ConfigHistoryPolicy.class,
+            ConfigDifference.class, ConfigFinding.class, ConfigHint.class, SecretAdvice.class, ConfigHistoryPolicy.class,
             HistoryPurge.class, PurgedVersions.class,
             ItemProperties.class, ItemProperty.class, PropertyEditRequest.class, PropertyEditsRequest.class,
             PropertyHistory.class, PropertyVersion.class,

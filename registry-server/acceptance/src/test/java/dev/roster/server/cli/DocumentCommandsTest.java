@@ -150,18 +150,24 @@ class DocumentCommandsTest extends CommandTest {
         write("db.yaml", "passwd: hunter22");
 
         assertThat(roster(0, "config diff ./db.yaml")).contains("+passwd=(not shown)");
-        assertThat(roster(1, "config check ./db.yaml --strict")).contains("adds passwd as plain text");
+        assertThat(roster(1, "config check ./db.yaml --strict")).contains("passwd is stored as plain text");
+        write("db.yaml", "login: hunter22");
+        assertThat(roster(1, "config check ./db.yaml --strict")).contains("adds login as plain text");
     }
 
     @Test
     void aMistypedSecretIsNeitherShownNorPublished() throws Exception {
         admin().publish("db", "yaml", "db:\n  password: '{secret}hunter22'");
         become(user("eve", "editor", false));
-        for (String text : List.of("key: '{Secret}hunter33'", "key: {secret hunter33}", "db:\npassword: hunter22")) {
+        for (String text : List.of("key: '{Secret}hunter33'", "key: {secret hunter33}")) {
             write("db.yaml", text);
-            assertThat(roster(0, "config diff ./db.yaml") + roster(1, "config publish ./db.yaml --force"))
-                    .contains("plain text").doesNotContain("hunter");
+            assertThat(roster(1, "config diff ./db.yaml") + roster(1, "config diff ./db.yaml --item=new")
+                    + roster(1, "config publish ./db.yaml --force --no-check")).contains("plain text")
+                    .doesNotContain("hunter");
         }
+        write("db.yaml", "db:\npassword: hunter22");
+        assertThat(roster(0, "config diff ./db.yaml") + roster(0, "config publish ./db.yaml --force")
+                + admin().masked("db")).contains("password stays a secret").doesNotContain("hunter");
         assertThat(roster(2, "config set db key:hunter33== --secret")).doesNotContain("hunter");
 
         write("db.yaml", "password: ${SECRET}x\na: {secret : 1}\nb: '{SECRET}'\nc: '{{ secret x }}'");
@@ -267,7 +273,7 @@ class DocumentCommandsTest extends CommandTest {
         become(user("eve", "editor", false));
 
         write("db.yaml", "other: '{not-secret}x'\npassword: hunter22");
-        assertThat(roster(1, "config check ./db.yaml")).contains("error: This removes a secret and adds password");
+        assertThat(roster(1, "config check ./db.yaml --strict")).contains("password stays a secret");
         write("db.yaml", "password: '{not-secret}hunter22'");
         assertThat(roster(0, "config check ./db.yaml")).doesNotContain("as plain text");
     }
@@ -325,7 +331,7 @@ class DocumentCommandsTest extends CommandTest {
         for (String file : List.of("a.properties", "b.txt")) {
             write(file, "x=1\n<<<<<<< HEAD\na=1\n=======\nb=2\n>>>>>>> main\n");
             assertThat(roster(1, "config publish ./" + file)).contains(file + ":2:1: error", "conflict marker");
-            roster(0, "config publish --no-check ./" + file);
+            roster(1, "config publish --no-check ./" + file);
         }
         write("c.txt", "Heading\n=======\n");
         roster(0, "config publish ./c.txt");

@@ -9,7 +9,9 @@ import dev.roster.server.config.check.DocumentChecks.TokenReader;
 import dev.roster.server.config.check.ItemReaders;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.secret.KeptSecrets;
+import dev.roster.server.config.secret.PlainPasswords;
 import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretPlace;
@@ -25,11 +27,15 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Validates documents without publishing them. Thread-safe. */
 public final class ConfigChecks {
@@ -99,28 +105,61 @@ public final class ConfigChecks {
      *
      * @param publishable whether publishing it would be accepted
      * @param findings at most {@value #MAX_FINDINGS} rule violations; those that prevent publishing are kept first
-     * @param hints lint warnings, and those of the item's kind
+     * @param hints lint warnings, those about plain passwords, and those of the item's kind
+     * @param passwords the new plain passwords that a marker would protect; none in a namespace that follows Git
+     * @param toRotate the properties that were plain text, and become a secret or a reference
+     * @param notice the advice to rotate them, null if there are none
      */
-    public record Result(boolean publishable, List<CheckFinding> findings, List<DocumentError> hints) {
+    public record Result(boolean publishable, List<CheckFinding> findings, List<DocumentError> hints,
+            List<DocumentText> passwords, List<String> toRotate, @Nullable String notice) {
         public Result {
             findings = List.copyOf(findings);
             hints = List.copyOf(hints);
         }
     }
 
-    /** Returns lint warnings: places that Spring interprets differently than they look. */
-    public static List<DocumentError> hints(Publication document) {
-        return LintWarnings.of(document.format(), document.content());
+    /** Returns the lint warnings about a document that has just been published, and those about its new plain passwords. */
+    public List<DocumentError> hints(Publication document, Release published) {
+        ReadView view = store.view();
+        ConfigView items = new ConfigView(view);
+        ItemKey item = published.item();
+        DocumentChange change = new DocumentChange(view, item, document,
+                () -> items.history(item, published.entry().version(), 1).versions().stream().findFirst()
+                        .flatMap(previous -> items.findVersion(item, previous.version())));
+        List<DocumentText> passwords = change.newPasswords();
+        Set<String> stillPlain = passwords.isEmpty()
+                ? Set.of()
+                : paths(PlainPasswords.find(document.format(), published.content()));
+        return Stream.concat(LintWarnings.of(document.format(), document.content()).stream(),
+                change.warnings(passwords.stream().filter(one -> stillPlain.contains(one.path())).toList()).stream())
+                .toList();
+    }
+
+    private static Set<String> paths(List<DocumentText> texts) {
+        return texts.stream().map(DocumentText::path).collect(Collectors.toSet());
     }
 
     /**
      * Validates a document for an item, which need not exist, against the local replica. The placeholders of items that
      * the caller may not read are ignored, since findings would reveal them. Every application with metadata counts
      * as a reader of {@code application} and its profiles, whether or not it is running.
+     *
+     * @throws ConfigException.InvalidDocumentException if it has one of the {@link Mistakes}, since findings could quote a
+     *     password
      */
     public Result check(Caller caller, ItemKey item, Publication document, ItemReaders readers) {
+        return check(caller, item, document, readers, false);
+    }
+
+    /**
+     * Validates a document in the same way.
+     *
+     * @param changedLines whether to leave out the warnings about lines that the current version has too
+     */
+    public Result check(Caller caller, ItemKey item, Publication document, ItemReaders readers, boolean changedLines) {
         caller.require(Role.READER, item.place());
         ReadView view = store.view();
+        Mistakes.requireNoNew(view, item, document);
         DocumentChecks checks = of(view, tokens(vault, caller::readsSecrets),
                 other -> caller.may(Role.READER, other.place()), readsMetadata(caller, item.namespace()));
         List<String> applications = new ArrayList<>(readers.applications());
@@ -131,7 +170,7 @@ public final class ConfigChecks {
         List<CheckFinding> findings = new ArrayList<>(checks.check(item.namespace(), item.name().value(),
                 document.format(), KeptSecrets.withoutExceptions(document.format(), document.content()),
                 new ItemReaders(applications, readers.sample() && !shared, readers.areAll(), readers.leftovers())));
-        List<DocumentError> hints = new ArrayList<>(hints(document));
+        List<DocumentError> hints = new ArrayList<>(LintWarnings.of(document.format(), document.content()));
         for (CheckFinding one : checks.checkKind(item.namespace(), item.name().value(), document.format(),
                 document.content(), scope -> caller.may(Role.READER, scope))) {
             if (one.rejects()) {
@@ -140,12 +179,33 @@ public final class ConfigChecks {
                 hints.add(new DocumentError(one.line(), one.column(), one.problem(), one.expected()));
             }
         }
-        checkSecrets(view, caller, item, document, findings, hints);
+        Set<String> reported = new HashSet<>(checkSecrets(view, caller, item, document, findings, hints));
+        DocumentChange change = new DocumentChange(view, item, document);
+        List<DocumentText> passwords = change.newPasswords().stream().filter(one -> !reported.contains(one.path()))
+                .toList();
+        hints.addAll(change.warnings(passwords));
+        reported.addAll(paths(passwords));
+        hints.addAll(change.possibleRenames(reported));
+        if (changedLines) {
+            Set<Integer> changed = change.changedLines();
+            hints.removeIf(one -> !changed.contains(one.line()));
+            findings.removeIf(one -> !one.rejects() && one.kind() != CheckFinding.Kind.WRONG_TYPE
+                    && !changed.contains(one.line()));
+        }
         if (findings.size() > MAX_FINDINGS) {
             findings = findings.stream().sorted(Comparator.comparing(one -> !one.rejects())).limit(MAX_FINDINGS)
                     .toList();
         }
-        return new Result(findings.stream().noneMatch(CheckFinding::rejects), findings, hints);
+        List<String> toRotate = change.newlyProtected();
+        return new Result(findings.stream().noneMatch(CheckFinding::rejects), findings, hints,
+                change.followsGit() ? List.of() : passwords, toRotate,
+                toRotate.isEmpty() ? null : rotationNotice(toRotate, change.followsGit()));
+    }
+
+    private static String rotationNotice(List<String> names, boolean inGit) {
+        return "Rotate what was published as plain text: " + String.join(", ", names)
+                + ". Earlier versions and drafts are encrypted too, but older backups"
+                + (inGit ? " and the Git history" : "") + " still hold it.";
     }
 
     /** Returns a value of a document that an application cannot bind, as far as its metadata shows. */
@@ -157,11 +217,13 @@ public final class ConfigChecks {
                 : Optional.empty();
     }
 
-    private void checkSecrets(ReadView view, Caller caller, ItemKey item, Publication document,
+    /** Returns the paths of the plain values that stay secrets. */
+    private Set<String> checkSecrets(ReadView view, Caller caller, ItemKey item, Publication document,
             List<CheckFinding> findings,
             List<DocumentError> hints) {
         ItemSecrets secrets = new ItemSecrets(view, vault, item, caller.readsSecrets(item.namespace()));
-        secrets.exposed(document).stream()
+        List<DocumentText> exposed = secrets.exposed(document);
+        exposed.stream()
                 .limit(MAX_FINDINGS)
                 .forEach(
                         text -> hints.add(new DocumentError(text.line(), text.column(), text.path() + " stays a secret",
@@ -178,6 +240,7 @@ public final class ConfigChecks {
                 findings.add(CheckFinding.ofSchema(flaw.line(), flaw.column(), "", flaw.problem(), flaw.expected()));
             }
         }
+        return paths(exposed);
     }
 
     /**

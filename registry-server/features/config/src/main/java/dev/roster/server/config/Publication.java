@@ -7,6 +7,7 @@ import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.ErrorKinds;
 import dev.roster.server.config.format.ReferenceMarker;
+import dev.roster.server.config.secret.KeptSecrets;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringStart;
 import java.nio.charset.StandardCharsets;
@@ -54,6 +55,9 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
         content = withoutMark(content);
         String document = content;
         format.check(document, uniqueKeys).map(flaw -> withQuoteHint(format, document, flaw)).ifPresent(flaw -> {
+            Mistakes.causeOf(flaw, format, document).ifPresent(mistake -> {
+                throw new InvalidDocumentException(mistake, "");
+            });
             throw SecretText.concerns(document)
                     ? new InvalidDocumentException(ErrorKinds.withoutValues(format, document, flaw), "")
                     : refused(document, flaw);
@@ -93,6 +97,11 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
 
     InvalidDocumentException rejection(DocumentError flaw) {
         return refused(content, flaw);
+    }
+
+    /** Returns this publication as it is stored: without the markers that say that a value is no secret. */
+    public Publication unmarked() {
+        return with(KeptSecrets.withoutExceptions(format, content));
     }
 
     /** Returns this publication with another text. */

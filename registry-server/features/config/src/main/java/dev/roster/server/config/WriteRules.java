@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The one decision that every write of an item passes, whichever way it comes, and that a preview shows. It covers review,
- * {@link FlagStops}, secrets, references, schema, kind, quota, size and the {@link DefaultPlan}. Thread-safe.
+ * {@link FlagStops}, {@link Mistakes}, secrets, references, schema, kind, quota, size and the {@link DefaultPlan}. Thread-safe.
  *
  * <p>These are all the exceptions:
  * <ul>
  * <li>A plan with an {@link Exemption} or an {@link Emergency} skips review.
- * <li>A rollback, an undelete and the promotion of a gray release publish a stored version, and skip schema and kind.
- * <li>A {@link ItemChange.Repair} skips the schema, and the kind too if the current version fails that. So an item that was
+ * <li>A rollback, an undelete and the promotion of a gray release publish a stored version, and skip mistakes, schema and kind.
+ * <li>A {@link ItemChange.Repair} skips mistakes and the schema, and the kind too if the current version fails that. So an item that was
  * stored before a check existed can still be stopped.
  * <li>A Git commit decides alone which values are secrets: a plain one is readable in the repository anyway.
  * </ul>
@@ -185,12 +185,13 @@ public final class WriteRules {
          * @param replaced the stored text of the draft that it replaces, whose secrets stay secrets too
          */
         public SecretVault.Sealed draft(ItemKey item, Publication document, @Nullable Publication replaced) {
+            Mistakes.requireNoNew(view, item, document);
             Publication kept = keepingSecrets(item, document);
             if (replaced != null) {
                 kept = kept.with(
                         keptSecrets(item).mark(replaced.format(), replaced.content(), kept.format(), kept.content()));
             }
-            unmarked(kept).requireAllowed(item, checks);
+            kept.unmarked().requireAllowed(item, checks);
             references.require(item.secretPlace(), kept.format(), kept.content());
             return vault.seal(view, item.secretPlace(), kept.format(), kept.content());
         }
@@ -215,7 +216,8 @@ public final class WriteRules {
         }
 
         private Publication allowed(ItemKey item, Publication document) {
-            Publication result = keepsSecrets ? unmarked(keepingSecrets(item, document)) : document;
+            Mistakes.requireNoNew(view, item, document);
+            Publication result = (keepsSecrets ? keepingSecrets(item, document) : document).unmarked();
             result.requireAllowed(item, checks);
             return result;
         }
@@ -244,10 +246,6 @@ public final class WriteRules {
 
         private KeptSecrets keptSecrets(ItemKey item) {
             return new KeptSecrets(vault, item.secretPlace(), readsSecrets.test(item.namespace()), List.of(), Set.of());
-        }
-
-        private static Publication unmarked(Publication document) {
-            return document.with(KeptSecrets.withoutExceptions(document.format(), document.content()));
         }
     }
 }

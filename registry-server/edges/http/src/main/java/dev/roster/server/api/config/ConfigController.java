@@ -83,9 +83,11 @@ final class ConfigController {
     private final ShownReleases shown;
     private final DocumentShortcut shortcut;
     private final HeavyCalls heavy;
+    private final ConfigChecks checks;
 
     ConfigController(ConfigReleases releases, GrayReleases grays, ReadFence fence, ShownReleases shown,
-            DocumentShortcut shortcut, HeavyCalls heavy) {
+            DocumentShortcut shortcut, HeavyCalls heavy, ConfigChecks checks) {
+        this.checks = checks;
         this.heavy = heavy;
         this.shortcut = shortcut;
         this.shown = shown;
@@ -120,7 +122,7 @@ final class ConfigController {
                         .apply(caller, List.of(new ItemChange.Publish(key, publication, expected)), emergency)
                         .getFirst());
         return answer(published.first() ? HttpStatus.CREATED : HttpStatus.OK, caller, published,
-                ConfigChecks.hints(publication).stream().map(ConfigRecords::hint).toList());
+                checks.hints(publication, published.release()).stream().map(ConfigRecords::hint).toList());
     }
 
     private ResponseEntity<PublishedConfig> answer(HttpStatus status, Caller caller, Published published,

@@ -12,6 +12,7 @@ import dev.roster.api.config.PropertyDeprecation;
 import dev.roster.api.config.PropertyForecast;
 import dev.roster.api.config.PropertyState;
 import dev.roster.api.config.PublishRequest;
+import dev.roster.api.config.SecretAdvice;
 import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ItemKey;
@@ -29,6 +30,8 @@ import dev.roster.server.config.effective.DraftReview;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.effective.MissingProperties;
 import dev.roster.server.config.effective.Target;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.secret.PlainPasswords;
 import dev.roster.server.config.spring.SpringName;
 import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.security.Caller;
@@ -40,6 +43,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -85,14 +89,17 @@ final class DocumentCheckController {
     @Heavy
     @NotAudited(because = "nothing is published")
     ConfigCheck check(Caller authenticated, @PathVariable String namespace, @PathVariable String item,
-            @RequestParam(defaultValue = "true") boolean compareSecrets, @RequestBody PublishRequest request) {
+            @RequestParam(defaultValue = "true") boolean compareSecrets,
+            @RequestParam(defaultValue = "false") boolean changedLines,
+            @RequestParam(defaultValue = "false") boolean mark, @RequestBody PublishRequest request) {
         Caller caller = compareSecrets ? authenticated : authenticated.withoutSecrets();
         ItemKey key = ConfigController.key(namespace, item);
         Publication document = PublicationReader.publication("", request.format(), request.content(),
                 request.comment());
         Readers readers = clients.readers(caller, key);
         ConfigChecks.Result result = checks.check(caller, key, document, new ItemReaders(readers.applications(),
-                readers.sample(), () -> readers.allNamed() && !hasProtocolClients(caller, key), Leftovers::find));
+                readers.sample(), () -> readers.allNamed() && !hasProtocolClients(caller, key), Leftovers::find),
+                changedLines);
         List<Target> targets = readers.known().stream()
                 .flatMap(reader -> Target.ifValid(key.namespace(), reader.application(), reader.profiles()).stream())
                 .toList();
@@ -118,7 +125,16 @@ final class DocumentCheckController {
                 review == null ? List.of() : review.uncertainLines(),
                 forecasts.of(caller, key.namespace(), readers.applications(), changed).stream()
                         .map(DocumentCheckController::forecast).toList(),
-                Previews.orNull(rejections));
+                Previews.orNull(rejections), advice(result, document, mark));
+    }
+
+    private static @Nullable SecretAdvice advice(ConfigChecks.Result result, Publication document, boolean mark) {
+        List<DocumentText> passwords = result.passwords();
+        return passwords.isEmpty() && result.toRotate().isEmpty()
+                ? null
+                : new SecretAdvice(passwords.stream().map(DocumentText::path).distinct().toList(),
+                        mark ? PlainPasswords.mark(document.format(), document.content(), passwords) : null,
+                        result.toRotate(), result.notice());
     }
 
     /** These supply no metadata, and during a migration they still need the properties of their old clients. */

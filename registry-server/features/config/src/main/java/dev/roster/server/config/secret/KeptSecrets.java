@@ -16,10 +16,12 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The rule that a secret stays one. Clients read secrets without their markers, so a text that comes back would expose them.
- * A plain value is marked again if it stands where a secret stood, or holds a secret's value at a new place, unless it begins with
+ * A plain value is marked again if it stands where a secret stood, holds a secret's value at a new place, or is named like a
+ * secret that is gone, as after a lost indent. The exception is a value that begins with
  * {@link SecretText#NOT_SECRET}. Results may contain plaintext and must never be exposed.
  *
  * @param comparesValues whether the caller may read the secrets; any other could find them out by guessing
@@ -87,6 +89,7 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
                 plainValues.computeIfAbsent(slot, _ -> new HashSet<>()).add(property.value);
             }
         });
+        Set<String> storedSecrets = Set.copyOf(secretNames);
         earlier.forEach(version -> slots(version.format, version.content).forEach((property, slot) -> {
             if (SecretText.hasToken(property.value)) {
                 secretNames.add(slot.name);
@@ -96,12 +99,16 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
             }
         }));
         Map<Property, Slot> next = slots(format, content);
+        Set<String> nextNames = next.values().stream().map(Slot::name).collect(Collectors.toSet());
+        Set<String> moved = storedSecrets.stream().filter(name -> !nextNames.contains(name))
+                .map(PlainPasswords::lastPart).collect(Collectors.toSet());
         return DocumentTexts.select(format, content, (document, path, value) -> {
             Slot slot = Objects.requireNonNull(next.get(new Property(document, path, value)));
             Set<String> plain = plainValues.getOrDefault(slot, Set.of());
             return SecretText.exposes(value) && !plain.contains(value)
                     && (plaintexts.contains(value) || search.isIn(value)
-                            || secretSlots.contains(slot) || (secretNames.contains(slot.name) && plain.isEmpty()));
+                            || secretSlots.contains(slot) || (plain.isEmpty() && (secretNames.contains(slot.name)
+                                    || moved.contains(PlainPasswords.lastPart(slot.name)))));
         }).texts();
     }
 
@@ -117,7 +124,7 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
                         value -> value.substring(SecretText.NOT_SECRET.length()));
     }
 
-    private static String rewrite(DocumentFormat format, String content, List<DocumentText> texts,
+    static String rewrite(DocumentFormat format, String content, List<DocumentText> texts,
             UnaryOperator<String> change) {
         texts.stream().filter(text -> !text.hasPlace()).findFirst().ifPresent(text -> {
             throw new InvalidArgumentException("content", text.path(),

@@ -213,9 +213,9 @@ class ReferenceWritesTest extends ReferenceFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"{Vault}orders/db#password, 1", "{valut}orders/db#password, 1", "{vault}orders/db#password, 0",
+    @CsvSource({"{hashicorp}orders/db#password, 1", "{vault}orders/db#password, 0",
             "{secret}pa#ss, 0", "{host}/help#top, 0", "${base}help#top, 0"})
-    void aMisspelledStoreGetsAWarning(String value, int warnings) {
+    void anUnknownStoreGetsAWarning(String value, int warnings) {
         assertThat(new ConfigChecks(local.store, vault)
                 .check(ADMIN, ORDERS, new Publication(DocumentFormat.PROPERTIES, "p=" + value, null),
                         new ItemReaders(List.of(), false, () -> false, _ -> Optional.empty()))

@@ -6,11 +6,13 @@ import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.DocumentChange;
 import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Mistakes;
 import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
@@ -246,7 +248,7 @@ final class CommitReader {
                 FileWarning error = usable.error();
                 if (error != null && isReadBySpring(path, usable.publication().content())) {
                     reject(path, error);
-                } else {
+                } else if (isFreeOfMistakes(path, usable.publication())) {
                     checkRules(path, usable.publication());
                 }
             }
@@ -274,11 +276,22 @@ final class CommitReader {
         return texts(path).anyMatch(UnrelatedFiles::isList);
     }
 
+    /** A file with a mistake is treated like one with a syntax error. */
+    private boolean isFreeOfMistakes(String path, Publication publication) {
+        try {
+            Mistakes.requireNoNew(view, new ItemKey(namespace, slot(path).item()), publication);
+            return true;
+        } catch (InvalidDocumentException e) {
+            judge(path, new Unusable(FileWarning.of(path, e.flaw())));
+            return false;
+        }
+    }
+
     private void checkRules(String path, Publication publication) {
         ItemName item = slot(path).item();
         try {
             if (current(item).filter(release -> isSame(release, publication)).isEmpty()) {
-                publication.requireAllowed(new ItemKey(namespace, item), checks);
+                publication.unmarked().requireAllowed(new ItemKey(namespace, item), checks);
                 references.require(new ItemKey(namespace, item).secretPlace(), publication.format(),
                         publication.content());
             }
@@ -392,6 +405,8 @@ final class CommitReader {
         if (!repeated && known.filter(last -> isSame(last, publication)).isPresent()) {
             return;
         }
+        DocumentChange change = new DocumentChange(view, new ItemKey(namespace, item), publication);
+        change.warnings(change.newPasswords()).stream().limit(1).forEach(one -> notes.add(FileWarning.of(path, one)));
         changes.add(new ItemChange.Publish(new ItemKey(namespace, item), publication,
                 current == null ? new Expectation.Absent() : new Expectation.Version(current.entry().version())));
         if (current != null) {
@@ -422,7 +437,8 @@ final class CommitReader {
 
     /** A file with a plaintext secret never equals the stored one, so that the secret cannot be guessed. */
     private static boolean isSame(Release current, Publication publication) {
-        return current.entry().format() == publication.format() && current.content().equals(publication.content());
+        return current.entry().format() == publication.format()
+                && current.content().equals(publication.unmarked().content());
     }
 
     private void delete(ItemKey item) {

@@ -133,7 +133,8 @@ final class FileContents {
                 ReferenceRules.warning(view, namespace, publication.format(), publication.content()).stream().toList())
                 .ifPresent(warnings::add);
         SecretPlace place = new SecretPlace(namespace, slot.item().value());
-        return new Usable(publication, vault.seal(view, place, publication.format(), publication.content()).content(),
+        return new Usable(publication,
+                vault.seal(view, place, publication.format(), publication.unmarked().content()).content(),
                 error, warnings);
     }
 

@@ -183,8 +183,8 @@ final class Findings {
     }
 
     /** Adds the warning about each document that has one to its line in the report. */
-    void warn(Function<Publication, Optional<DocumentError>> check) {
-        candidates.replaceAll((_, one) -> check.apply(one.publication())
+    void warn(Function<Candidate, Optional<DocumentError>> check) {
+        candidates.replaceAll((_, one) -> check.apply(one)
                 .map(warning -> new Candidate(one.entry(), one.name(), one.publication(),
                         one.details(), one.encoding(),
                         one.takenFor() + "; line " + warning.line() + ": " + warning.problem(), one.specific()))

@@ -4,21 +4,57 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
+import dev.roster.server.config.DocumentChange;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.Publication;
 import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.config.format.DocumentTexts;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import java.util.List;
+import java.util.Optional;
 
 /** Takes out of an import what the namespace would reject, so that it is named and the rest can be imported. */
 final class ImportChecks {
 
+    private static final String CIPHER = "{cipher}";
+
     private ImportChecks() {}
+
+    /** Returns the warning about values that were encrypted for Spring Cloud Config, whose server may have decrypted them. */
+    static Optional<DocumentError> springCipher(Publication document) {
+        List<DocumentText> values = document.content().contains(CIPHER)
+                ? DocumentTexts.find(document.format(), document.content(),
+                        value -> value.startsWith(CIPHER) && !SecretText.hasToken(value)).texts()
+                : List.of();
+        return values.stream().findFirst().map(first -> new DocumentError(first.line(), first.column(),
+                named(values) + " encrypted with Spring's {cipher}. Give each application your encrypt.key, or replace"
+                        + " each value with {secret} and its plain text. For Config server's clients, Roster can"
+                        + " decrypt them with roster.protocol.config.encrypt-key",
+                "the key, or a secret"));
+    }
+
+    /** Returns the warning about the passwords that a document brings in plain text. */
+    static Optional<DocumentError> plainPassword(ReadView view, ItemKey item, Publication document) {
+        List<DocumentText> values = new DocumentChange(view, item, document).newPasswords();
+        return values.stream().findFirst().map(first -> new DocumentError(first.line(), first.column(),
+                named(values) + " in plain text. 'roster config encrypt' encrypts passwords after the import",
+                "a secret"));
+    }
+
+    private static String named(List<DocumentText> values) {
+        return ProblemReport.cut(values.getFirst().path())
+                + (values.size() == 1 ? " is" : " and " + (values.size() - 1) + " more are");
+    }
 
     /** Records each entry that the rules for writes reject as malformed, and returns whether there was one. */
     static boolean rejectEntries(WriteRules.Judge judge, ImportPlan plan, Findings findings) {

@@ -122,6 +122,31 @@ class GitFetcherTest extends GitFixture {
     }
 
     @Test
+    void aFileWithAMisspelledMarkerOrAnUnfinishedMergeIsBroken() {
+        follow(Edits.REFUSE, Map.of("db.properties", "a=1"));
+
+        for (String text : List.of("a=2\nlogin={Secret}hunter2", "a=2\n<<<<<<< HEAD\nb=1\n=======\nc=2\n>>>>>>> x")) {
+            Failure failure = push(Map.of("db.properties", text));
+
+            assertThat(failure).isNotNull().asString().doesNotContain("hunter2");
+            assertThat(failure.faults()).extracting(FileWarning::file, FileWarning::line)
+                    .containsExactly(tuple("db.properties", 2));
+            assertThat(items()).isEqualTo(Map.of("db", "a=1"));
+        }
+
+        push(Map.of("db.properties", "login={not-secret}{Secret}text"));
+        assertThat(items()).isEqualTo(Map.of("db", "login={Secret}text"));
+    }
+
+    @Test
+    void advisesAReferenceForANewPlainPassword() {
+        follow(Edits.REFUSE, Map.of("db.properties", "a=1\npassword=hunter2"));
+
+        assertThat(standing().applied().notes()).singleElement().asString().contains("line=2", "{roster}")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
     void encryptsSecretsOnceAndAdvancesOverCommitsThatChangeNoItem() {
         follow(Edits.REFUSE, Map.of("db.yml", "password: '{secret}hunter2'"));
 
