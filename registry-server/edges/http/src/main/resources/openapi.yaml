@@ -3355,6 +3355,82 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/plain-passwords:
+    get:
+      operationId: listPlainPasswords
+      tags: [configuration]
+      summary: List the items with passwords in plain text
+      description: |
+        Finds the unencrypted values under names such as `password`, `secret` or `api-key` in the current versions that the caller
+        may read. It returns at most 200 items, and no value. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - name: items
+          in: query
+          description: Only these items, separated by commas
+          schema: {type: string}
+        - name: readers
+          in: query
+          description: Whether to find out who could not read the passwords once they are encrypted
+          schema: {type: boolean, default: false}
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The items, by name
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PlainPasswordList'}
+              example:
+                items: [{name: orders, version: 4, properties: [spring.datasource.password]}]
+                complete: true
+                followsGit: false
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/plain-passwords/encrypt:
+    post:
+      operationId: encryptPlainPasswords
+      tags: [configuration]
+      summary: Encrypt the plain passwords of items
+      description: |
+        Publishes each item with its plain passwords as secrets, all or none. Where review is required, it opens a change set and
+        requests the review instead. A namespace that follows Git rejects it. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EncryptPasswordsRequest'}
+            example: {items: [{name: orders, version: 1}]}
+      responses:
+        '200':
+          description: The new versions, or the change set
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EncryptedPasswords'}
+              example:
+                versions: [{name: orders, version: 2}]
+                notice: 'Rotate what was published as plain text: each of these passwords.'
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/VersionNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/VersionMismatch'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/emergency-publications:
     get:
       operationId: listEmergencyPublications
@@ -11586,6 +11662,54 @@ components:
         forecasts: {type: array, items: {$ref: '#/components/schemas/PropertyForecast'}}
         rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}, description: Running clients that will reject a document; left out if none is known}
         secrets: {$ref: '#/components/schemas/SecretAdvice'}
+    PlainPasswordList:
+      type: object
+      required: [items, complete, followsGit]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/PlainPasswordItem'}}
+        complete: {type: boolean, description: False if there may be more}
+        followsGit: {type: boolean, description: 'Whether the namespace follows Git, where only a reference keeps a value out of the repository'}
+        readers: {$ref: '#/components/schemas/ExcludedReaders'}
+    PlainPasswordItem:
+      type: object
+      required: [name, version, properties]
+      properties:
+        name: {type: string}
+        version: {type: integer, format: int64, description: The current version}
+        properties: {type: array, items: {type: string}, description: The names of the first 20 plain passwords}
+    ExcludedReaders:
+      type: object
+      description: The readers of the listed items who may not read secrets, apart from the caller's token and console sessions
+      required: [tokens, otherTokens, applications]
+      properties:
+        tokens: {type: array, items: {$ref: '#/components/schemas/ExcludedToken'}, description: 'At most 100, those of applications first'}
+        otherTokens: {type: integer, format: int32, description: 'How many further ones there are, including those that the caller may not list'}
+        applications: {type: array, items: {type: string}, description: Those whose running clients report that they get secrets masked}
+    ExcludedToken:
+      type: object
+      required: [id, holder, description]
+      properties:
+        id: {type: string}
+        holder: {type: string, description: 'Its user, or its application as namespace:application'}
+        description: {type: string}
+    ItemVersion:
+      type: object
+      required: [name, version]
+      properties:
+        name: {type: string, description: The name of the item}
+        version: {type: integer, format: int64}
+    EncryptPasswordsRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ItemVersion'}, description: '1 to 200, each with its current version'}
+    EncryptedPasswords:
+      type: object
+      required: [versions, notice]
+      properties:
+        versions: {type: array, items: {$ref: '#/components/schemas/ItemVersion'}, description: Empty if they wait for review}
+        changeSet: {type: integer, format: int64, description: The change set that waits for review}
+        notice: {type: string, description: 'Why to rotate the passwords, as readable text'}
     SecretAdvice:
       type: object
       description: Advice about the passwords of a document

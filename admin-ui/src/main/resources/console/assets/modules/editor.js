@@ -84,13 +84,15 @@ function showFindings() {
 /** @param {Document} page */
 function show(page) {
   const focused = document.activeElement;
-  const way = form.querySelector('[name=way]:checked');
+  const chosen = [...form.querySelectorAll('[name=way]:checked, [name=passwords]:checked')];
   for (const part of document.querySelectorAll('[data-part]')) {
     const next = page.getElementById(part.id);
     if (next && next.innerHTML !== part.innerHTML) part.replaceChildren(...next.childNodes);
   }
-  const sameWay = way && document.getElementById(way.id);
-  if (sameWay instanceof HTMLInputElement && !sameWay.disabled) sameWay.checked = true;
+  for (const { id } of chosen) {
+    const same = document.getElementById(id);
+    if (same instanceof HTMLInputElement && !same.disabled) same.checked = true;
+  }
   if (focused && !focused.isConnected) document.getElementById(focused.id)?.focus();
   byId('check').className = byId('check', page).className;
   textarea.ariaInvalid = byId('content', page).ariaInvalid;

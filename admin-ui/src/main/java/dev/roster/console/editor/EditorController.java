@@ -12,6 +12,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -33,6 +34,12 @@ class EditorController {
     EditorController(Submissions submissions, MessageSource messages) {
         this.messages = messages;
         this.submissions = submissions;
+    }
+
+    /** Keeps the choice about new plain passwords when the page is shown again. */
+    @ModelAttribute("keepsPlain")
+    boolean keepsPlain(@RequestParam(defaultValue = "") String passwords) {
+        return passwords.equals("plain");
     }
 
     /** @param version the text to begin with, also when the item was deleted since */
@@ -99,7 +106,7 @@ class EditorController {
     @PostMapping("/submit")
     ModelAndView submit(@PathVariable String ns, EditForm form, NextStep step,
             @RequestParam(defaultValue = "") String compared, @RequestParam(defaultValue = "false") boolean urgent,
-            @RequestParam(defaultValue = "") String accept,
+            @RequestParam(defaultValue = "") String accept, @RequestParam(defaultValue = "") String passwords,
             @RequestParam(defaultValue = "false") boolean split, Rights rights, Api api, RedirectAttributes redirect) {
         Item item = new Item(api, ns, form.name());
         EditorPage again = new EditorPage(item, form, step, messages);
@@ -119,13 +126,15 @@ class EditorController {
             if (flaw.isPresent()) {
                 return again.with(flaw.get()).checked(situation, split);
             }
-            if (step.publishes(urgent) && !Impact.of(item, form.format(), form.content()).allows(accept)) {
-                return again.with(EditFlaw.unconfirmed()).checked(situation, split);
+            EditForm sent = passwords.equals("encrypt") ? item.withPasswordsMarked(form) : form;
+            if (step.publishes(urgent) && !Impact.of(item, sent.format(), sent.content()).allows(accept)) {
+                return new EditorPage(item, sent, step, messages).with(EditFlaw.unconfirmed()).checked(situation,
+                        split);
             }
             if (step.way() == Way.GRAY && !situation.rules().reviewRequired()) {
-                return StepsController.proposal(item, situation, form, step);
+                return StepsController.proposal(item, situation, sent, step);
             }
-            return submissions.submit(item, situation, form.change(situation, step), step, urgent, redirect);
+            return submissions.submit(item, situation, sent.change(situation, step), step, urgent, redirect);
         } catch (GatewayException e) {
             return again.with(EditFlaw.of(e)).checked(split);
         }

@@ -7,6 +7,7 @@ import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.PublishRequest;
+import dev.roster.api.config.SecretAdvice;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import java.util.List;
@@ -55,6 +56,16 @@ record Item(Api api, String namespace, String name) {
 
     ConfigCheck check(ConfigFormat format, String text) {
         return api.ask(post("/check").body(new PublishRequest(format, text, null)), ConfigCheck.class);
+    }
+
+    /** Returns the form with the marker of a secret before each new plain password. */
+    EditForm withPasswordsMarked(EditForm form) {
+        SecretAdvice advice = api.ask(
+                post("/check").query("mark", true).body(new PublishRequest(form.format(), form.content(), null)),
+                ConfigCheck.class).secrets();
+        return advice == null || advice.marked() == null
+                ? form
+                : new EditForm(form.name(), form.base(), form.format(), advice.marked());
     }
 
     ChangeSet getSet(long id) {

@@ -14,7 +14,8 @@ enum Area {
     /** What runs. */
     DASHBOARD("b", false), OVERVIEW("o", true), SERVICES("s", true, "maintenance", "dependencies", "registration"),
     /** How it runs. */
-    CONFIGS("c", true, "editor", "effective", "compare", "imports", "exports", "copies", "git"), FLAGS("v", true),
+    CONFIGS("c", true, "editor", "effective", "compare", "imports", "exports", "copies", "git",
+            "plain-passwords"), FLAGS("v", true),
     /** What is not live for all yet, and what has happened. */
     CHANGES("h", true, "releases", "emergencies", "replace"), ACTIVITY("y", true, "undo"),
     /** What programs store. */

@@ -4,8 +4,9 @@ import dev.roster.api.cluster.ClusterSpace;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.MemberUsage;
-import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
+import dev.roster.api.config.PlainPasswordList;
 import dev.roster.api.kv.KeyTrees;
+import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
 import dev.roster.api.overview.ApplicationStatus;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.Overview;
@@ -107,6 +108,9 @@ class OverviewController {
         model.addAttribute("page", page).addAttribute("findings", FindingRow.of(page.findings(), activity, rights));
         model.addAttribute("changes", activity.latest(api, rights, ns, null, CHANGES));
         model.addAttribute("cluster", cluster(rights, api));
+        model.addAttribute("plainPasswords", whose == null && page.state().counts().items() > 0
+                ? api.ask(ApiCall.get("/namespaces/{ns}/plain-passwords", ns), PlainPasswordList.class).items().size()
+                : 0);
         KubernetesView.addTo(model, ns, api);
         return "console/overview/overview";
     }

@@ -15,6 +15,6 @@ public final class ConfigCommand extends NamespaceOptions implements CommandGrou
                 ReadCommands.History.class, EditCommands.Rollback.class, ReadCommands.Explain.class,
                 ConfigExportCommand.class, ConfigImportCommand.class, ConfigOrderCommand.class,
                 ConfigPromoteCommand.class, ConfigSpecificCommand.class, ConfigRetentionCommand.class,
-                ConfigPurgeCommand.class);
+                ConfigPurgeCommand.class, ConfigEncryptCommand.class);
     }
 }

@@ -67,8 +67,12 @@ import dev.roster.api.config.EffectiveDocument;
 import dev.roster.api.config.EffectiveItem;
 import dev.roster.api.config.EffectiveProperty;
 import dev.roster.api.config.EmergencyPublication;
+import dev.roster.api.config.EncryptPasswordsRequest;
+import dev.roster.api.config.EncryptedPasswords;
 import dev.roster.api.config.EnvironmentSpecific;
 import dev.roster.api.config.EnvironmentSpecificRequest;
+import dev.roster.api.config.ExcludedReaders;
+import dev.roster.api.config.ExcludedToken;
 import dev.roster.api.config.ForecastGroup;
 import dev.roster.api.config.ForecastRequest;
 import dev.roster.api.config.GitCommit;
@@ -92,6 +96,7 @@ import dev.roster.api.config.ItemProperties;
 import dev.roster.api.config.ItemProperty;
 import dev.roster.api.config.ItemProtocolClient;
 import dev.roster.api.config.ItemProtocolClients;
+import dev.roster.api.config.ItemVersion;
 import dev.roster.api.config.KnownProperty;
 import dev.roster.api.config.LabelCount;
 import dev.roster.api.config.MasterKeyRotation;
@@ -100,6 +105,8 @@ import dev.roster.api.config.MetadataManifestRequest;
 import dev.roster.api.config.MetadataPolicyRequest;
 import dev.roster.api.config.MissingMetadata;
 import dev.roster.api.config.PendingClient;
+import dev.roster.api.config.PlainPasswordItem;
+import dev.roster.api.config.PlainPasswordList;
 import dev.roster.api.config.PromotableItem;
 import dev.roster.api.config.PromotableProperty;
 import dev.roster.api.config.PromotedProperty;
@@ -308,7 +315,9 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             PromotedProperty.class, PromotionComparison.class, PromotionDraft.class, PromotionRequest.class,
             PromotionResult.class, PropertyMark.class,
             FeatureFlag.class, FeatureFlags.class, FlagStateRequest.class, FlagUsesRequest.class,
-            ConfigDifference.class, ConfigFinding.class, ConfigHint.class, SecretAdvice.class, ConfigHistoryPolicy.class,
+            ConfigDifference.class, ConfigFinding.class, ConfigHint.class, SecretAdvice.class,
+            PlainPasswordItem.class, PlainPasswordList.class, ExcludedReaders.class, ExcludedToken.class,
+            ItemVersion.class, EncryptPasswordsRequest.class, EncryptedPasswords.class, ConfigHistoryPolicy.class,
             HistoryPurge.class, PurgedVersions.class,
             ItemProperties.class, ItemProperty.class, PropertyEditRequest.class, PropertyEditsRequest.class,
             PropertyHistory.class, PropertyVersion.class,

@@ -23,6 +23,7 @@ import dev.roster.server.config.effective.ApplicationVersions;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.gray.PlannedGrayReleases;
+import dev.roster.server.config.password.PublishedPasswords;
 import dev.roster.server.config.promotion.Promotions;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.specific.SpecificProperties;
@@ -51,7 +52,8 @@ import org.springframework.context.annotation.Import;
 @Import({NamespaceRules.class, Emergencies.class, ConfigSearch.class, PropertyTables.class, PropertyHistories.class,
         HistoryPolicies.class, HistoryPurges.class, ItemNotes.class,
         ConfigChecks.class, ApplicationMetadatas.class, ItemSchemas.class, ConfigExports.class, ImportRuns.class,
-        ChangeSetReviews.class, ChangeSetPublisher.class, Promotions.class, SpecificProperties.class, Undos.class})
+        ChangeSetReviews.class, ChangeSetPublisher.class, Promotions.class, SpecificProperties.class, Undos.class,
+        PublishedPasswords.class})
 class ConfigCenterConfiguration {
 
     @Bean

@@ -29,6 +29,7 @@ import dev.roster.server.security.StoredReauthorization;
 import dev.roster.server.security.TokenExpiries;
 import dev.roster.server.security.TokenUses;
 import dev.roster.server.security.Tokens;
+import dev.roster.server.security.TokensWithoutSecrets;
 import dev.roster.server.security.UsedTokens;
 import dev.roster.server.security.Users;
 import dev.roster.server.security.audit.AuditQueue;
@@ -59,7 +60,8 @@ import org.springframework.security.web.firewall.StrictHttpFirewall;
 
 /** Connects the security feature with the store and with Spring Security. */
 @Configuration(proxyBeanMethods = false)
-@Import({Users.class, UsedTokens.class, TokenUses.class, Tokens.class, CallerResolver.class, Groups.class, Quotas.class,
+@Import({Users.class, UsedTokens.class, TokenUses.class, Tokens.class, CallerResolver.class,
+        TokensWithoutSecrets.class, Groups.class, Quotas.class,
         Grants.class, Applications.class, ConsoleSessions.class, TokenExpiries.class, Blocks.class})
 class SecurityConfiguration {
     private static final String PASSWORD_FILE = "admin-password";

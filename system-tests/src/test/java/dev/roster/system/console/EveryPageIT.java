@@ -58,7 +58,8 @@ class EveryPageIT {
             "/administration", "/undo", "/services", "/dependencies", "/maintenance", "/configs",
             "/effective",
             "/flags", "/flags/new", "/flags?set=orders", "/flags/orders/_segment",
-            "/compare", "/changes", "/emergencies", "/rules", "/git", "/git/settings", "/coordination", "/keys",
+            "/compare", "/changes", "/emergencies", "/plain-passwords", "/rules", "/git", "/git/settings",
+            "/coordination", "/keys",
             "/access", "/applications", "/stores", "/stores/settings");
 
     @RegisterExtension

@@ -327,6 +327,47 @@ class DocumentCommandsTest extends CommandTest {
     }
 
     @Test
+    void aNewPlainPasswordFailsAStrictCheckAndAPublishedOneDoesNot() throws Exception {
+        become(user("eve", "editor", true));
+        admin().publish("db", "yaml", "password: '{secret}hunter22'\nSHOP_NAME: a\n");
+        roster(0, "config get db --secrets=plain");
+        input = out.toByteArray();
+        assertThat(roster(1, "config check - --item=copy --format=yaml --strict"))
+                .contains("password is stored as plain");
+        assertThat(roster(0, "config publish - --item=copy --format=yaml")).contains("password is stored as plain")
+                .doesNotContain("hunter");
+
+        assertThat(roster(0, "config set copy a=1")).doesNotContain("warning");
+        write("copy.yaml", "password: '{secret}hunter22'\nSHOP_NAME: a\na: 1\n");
+        assertThat(roster(0, "config check ./copy.yaml --strict")).contains("note: Rotate", "older backups");
+        assertThat(roster(1, "config check ./copy.yaml --strict --all-lines")).contains("SHOP_NAME");
+        assertThat(roster(0, "config publish ./copy.yaml --force")).contains("note: Rotate");
+    }
+
+    @Test
+    void encryptFirstNamesTheTokensThatWouldLoseThePasswords() {
+        admin().publish("db", "yaml", "password: hunter22");
+        var blind = user("blind", "reader", false);
+        become(admin());
+
+        assertThat(roster(0, "config encrypt --preview")).contains("db", "password", blind.name);
+        assertThat(roster(1, "config encrypt db")).contains(blind.name, "--force").doesNotContain("hunter");
+        assertThat(roster(1, "config encrypt bd")).contains("bd");
+        assertThat(roster(0, "config encrypt --force")).contains("db version 2", "Rotate");
+        assertThat(blind.content("db")).doesNotContain("hunter");
+        assertThat(roster(0, "config encrypt")).contains("No password");
+    }
+
+    @Test
+    void anImportSaysWhatItsCipherValuesAndPlainPasswordsNeed() throws Exception {
+        write("orders.yml", "a: 1\nlogin: '{cipher}00112233'\napi-key: hunter22\n");
+
+        assertThat(roster(0, "config import ./orders.yml"))
+                .contains("line 2: login is encrypted with Spring's {cipher}", "encrypt.key", "config encrypt")
+                .doesNotContain("hunter");
+    }
+
+    @Test
     void refusesConflictMarkers() throws Exception {
         for (String file : List.of("a.properties", "b.txt")) {
             write(file, "x=1\n<<<<<<< HEAD\na=1\n=======\nb=2\n>>>>>>> main\n");

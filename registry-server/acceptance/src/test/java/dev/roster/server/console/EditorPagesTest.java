@@ -205,6 +205,36 @@ class EditorPagesTest extends EditingTest {
     }
 
     @Test
+    void preselectsEncryptingANewPassword() {
+        edit("password: hunter2\n");
+        assertThat(text("#new-passwords")).contains("password");
+
+        press("go-PUBLISH");
+
+        assertThat(current().content()).startsWith("password: \"{cipher}");
+    }
+
+    @Test
+    void listsAPasswordThatWasKeptPlainAndEncryptsItInOneStep() {
+        edit("password: hunter2\n");
+        press("check", Map.of("passwords", "plain"));
+        press("go-PUBLISH");
+        assertThat(current().content()).isEqualTo("password: hunter2\n");
+
+        edit("password: '{secret}hunter2'\n");
+        assertThat(text("#rotate")).contains("password", "older backups");
+        open("");
+        assertThat(text("#plain-passwords")).isEqualTo("1 item has passwords in plain text.");
+        open("/plain-passwords");
+        assertThat(text("#items")).contains("orders", "password").doesNotContain("hunter2");
+
+        press("encrypt");
+
+        assertThat(browser.notice()).contains("Rotate");
+        assertThat(current().content()).doesNotContain("hunter2");
+    }
+
+    @Test
     void noticesThatItsTextIsPublishedAlready() {
         edit(MINE);
         publishMeanwhile(MINE);

@@ -199,11 +199,12 @@ public final class ConfigChecks {
         List<String> toRotate = change.newlyProtected();
         return new Result(findings.stream().noneMatch(CheckFinding::rejects), findings, hints,
                 change.followsGit() ? List.of() : passwords, toRotate,
-                toRotate.isEmpty() ? null : rotationNotice(toRotate, change.followsGit()));
+                toRotate.isEmpty() ? null : rotationNotice(String.join(", ", toRotate), change.followsGit()));
     }
 
-    private static String rotationNotice(List<String> names, boolean inGit) {
-        return "Rotate what was published as plain text: " + String.join(", ", names)
+    /** Returns the advice to rotate values that are no longer plain text. */
+    public static String rotationNotice(String names, boolean inGit) {
+        return "Rotate what was published as plain text: " + names
                 + ". Earlier versions and drafts are encrypted too, but older backups"
                 + (inGit ? " and the Git history" : "") + " still hold it.";
     }

@@ -47,6 +47,11 @@ public final class CallerResolver {
     private Optional<Caller> findCaller(ReadView view, Optional<StoredToken> stored, String address) {
         Instant now = clock.instant();
         stored.ifPresent(found -> used.note(found.token(), now));
+        return resolve(view, stored, address, now);
+    }
+
+    /** Returns the caller that a token would stand for, without counting this as a use. */
+    Optional<Caller> resolve(ReadView view, Optional<StoredToken> stored, String address, Instant now) {
         return stored.filter(found -> !found.isExpired(now)).flatMap(found -> {
             ApplicationName application = found.token().scope().application();
             Person person = found.token().scope().person();

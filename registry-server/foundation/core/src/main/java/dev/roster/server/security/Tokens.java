@@ -301,7 +301,7 @@ public final class Tokens {
         }
     }
 
-    private boolean isFor(Caller caller, Token token) {
+    boolean isFor(Caller caller, Token token) {
         ApplicationName application = token.scope().application();
         return caller.may(Role.ADMIN,
                 application == null ? AccessScope.EVERYWHERE : AccessScope.of(application.namespace()))
