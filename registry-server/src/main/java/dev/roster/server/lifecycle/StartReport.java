@@ -1,7 +1,8 @@
 package dev.roster.server.lifecycle;
 
-import dev.roster.server.security.FirstAdmin.Settled;
 import dev.roster.server.settings.DataDirectory;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,15 +29,10 @@ public final class StartReport {
         print();
     }
 
-    /** Records how the first admin signs in. */
-    synchronized void settled(Settled settled) {
-        signIn = switch (settled) {
-            case Settled.Created created -> "admin, password " + created.password()
-                    + " (shown this once; also in " + created.file() + ", for its owner only)";
-            case Settled.Present present -> present.file()
-                    .map(file -> "admin, password in " + file + " (change it, then delete the file)")
-                    .orElse("with a user or token of this cluster");
-        };
+    /** Records how the first admin signs in. Logs are collected, also from a container's terminal, so it only names the file. */
+    synchronized void settled(Optional<Path> passwordFile) {
+        signIn = passwordFile.map(file -> "admin, password in " + file + " (change it, then delete the file)")
+                .orElse("with a user or token of this cluster");
         print();
     }
 

@@ -41,7 +41,8 @@ class JsonLogsIT {
             assertThat(texts(ecs, "/log/logger")).anyMatch(logger -> logger.startsWith("io.atomix."))
                     .as("gRPC logs by java.util.logging").anyMatch(logger -> logger.startsWith("io.grpc."));
             assertThat(texts(ecs, "/message"))
-                    .anyMatch(text -> text.startsWith("Roster is ready") && text.contains(server.adminPassword()))
+                    .anyMatch(text -> text.startsWith("Roster is ready") && text.contains("admin-password"))
+                    .noneMatch(text -> text.contains(server.adminPassword()))
                     .anyMatch(text -> text.endsWith("Transitioning to INACTIVE"));
             assertThat(ecs).filteredOn(line -> line.path("message").asString().startsWith("action=config.publish"))
                     .extracting(line -> line.path("requestId").asString()).containsExactly("asked-by-test");

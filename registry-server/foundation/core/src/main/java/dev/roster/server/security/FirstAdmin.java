@@ -40,37 +40,14 @@ public final class FirstAdmin {
         this.clock = clock;
     }
 
-    /** What {@link #ensure} has found or done. */
-    public sealed interface Settled {
-
-        /**
-         * This member created the first admin, with a password that it has just generated.
-         *
-         * @param password the password, to be shown this once
-         * @param file the file that also holds it
-         */
-        record Created(String password, Path file) implements Settled {
-            @Override
-            public String toString() {
-                return "Created[file=" + file + "]";
-            }
-        }
-
-        /**
-         * There are users. A password that was found in the file may be the operator's own, and is never shown.
-         *
-         * @param file the file with the password of the first admin, if it is here and still right
-         */
-        record Present(Optional<Path> file) implements Settled {}
-    }
-
     /**
      * Creates the first admin unless users exist. Safe to retry after any failure.
      *
+     * @return the file with the first admin's password, if it is on this member and still right
      * @throws dev.roster.server.store.StoreException if the store is unavailable
      * @throws IOException if the file cannot be read or written; then nothing was proposed
      */
-    public Settled ensure() throws IOException {
+    public Optional<Path> ensure() throws IOException {
         if (hasUsers(Outcome.await(store.linearizableView()))) {
             return present();
         }
@@ -81,22 +58,20 @@ public final class FirstAdmin {
         if (!Outcome.await(store.commit(txn)).succeeded()) {
             return present();
         }
-        return found.random()
-                ? new Settled.Created(found.password(), file.path())
-                : new Settled.Present(Optional.of(file.path()));
+        return Optional.of(file.path());
     }
 
-    private Settled present() throws IOException {
+    private Optional<Path> present() throws IOException {
         Optional<String> password = file.read();
         if (password.isEmpty()) {
-            return new Settled.Present(Optional.empty());
+            return Optional.empty();
         }
         Optional<StoredUser> admin = StoredUser.find(Outcome.await(store.linearizableView()), NAME);
         if (admin.isPresent() && hasher.isHashOf(password.get(), admin.get().password())) {
-            return new Settled.Present(Optional.of(file.path()));
+            return Optional.of(file.path());
         }
         file.discard();
-        return new Settled.Present(Optional.empty());
+        return Optional.empty();
     }
 
     private static boolean hasUsers(ReadView view) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
-import dev.roster.server.security.FirstAdmin.Settled;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import java.io.IOException;
@@ -33,22 +32,18 @@ class FirstAdminTest {
 
     @Test
     void isMadeOnceWithARandomPassword() throws IOException {
-        Settled settled = admin(fixture.store, file).ensure();
+        assertThat(admin(fixture.store, file).ensure()).contains(file);
 
-        assertThat(settled).isInstanceOfSatisfying(Settled.Created.class, created -> {
-            assertThat(created.password()).hasSize(24);
-            assertThat(created.file()).isEqualTo(file);
-            assertThat(created.toString()).doesNotContain(created.password());
-            assertThat(fixture.logIn("admin", created.password()).rights()).isEqualTo(Rights.of(Role.ADMIN));
-        });
-        assertThat(admin(fixture.store, file).ensure()).isEqualTo(new Settled.Present(Optional.of(file)));
+        assertThat(read()).hasSize(24);
+        assertThat(fixture.logIn("admin", read()).rights()).isEqualTo(Rights.of(Role.ADMIN));
+        assertThat(admin(fixture.store, file).ensure()).contains(file);
     }
 
     @Test
     void leavesThePasswordInAFileForItsOwnerOnly() throws IOException {
-        Settled settled = admin(fixture.store, file).ensure();
+        admin(fixture.store, file).ensure();
 
-        assertThat(Files.readString(file)).isEqualTo(((Settled.Created) settled).password() + "\n");
+        assertThat(Files.readString(file)).isEqualTo(read() + "\n");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
         assertThat(directory).isDirectoryNotContaining("glob:**.new");
     }
@@ -66,9 +61,9 @@ class FirstAdminTest {
     void usesThePasswordOfAnInterruptedStart() throws IOException {
         Files.writeString(file, "written before a crash\n");
 
-        Settled settled = admin(fixture.store, file).ensure();
+        Optional<Path> settled = admin(fixture.store, file).ensure();
 
-        assertThat(settled).isEqualTo(new Settled.Present(Optional.of(file)));
+        assertThat(settled).contains(file);
         assertThat(fixture.logIn("admin", "written before a crash").name()).isEqualTo("admin");
     }
 
@@ -89,9 +84,9 @@ class FirstAdminTest {
         store.loseNextAnswer(() -> {});
 
         assertThatExceptionOfType(OutcomeUnknownException.class).isThrownBy(() -> admin(store, file).ensure());
-        Settled after = admin(store, file).ensure();
+        Optional<Path> after = admin(store, file).ensure();
 
-        assertThat(after).isEqualTo(new Settled.Present(Optional.of(file)));
+        assertThat(after).contains(file);
         assertThat(fixture.logIn("admin", Files.readString(file).strip()).name()).isEqualTo("admin");
     }
 
@@ -117,9 +112,9 @@ class FirstAdminTest {
         RacingStore store = new RacingStore(fixture.store);
         store.beforeNextCommit(() -> ensure(admin(fixture.store, others)));
 
-        Settled settled = admin(store, file).ensure();
+        Optional<Path> settled = admin(store, file).ensure();
 
-        assertThat(settled).isEqualTo(new Settled.Present(Optional.empty()));
+        assertThat(settled).isEmpty();
         assertThat(file).doesNotExist();
         assertThat(fixture.logIn("admin", Files.readString(others).strip()).name()).isEqualTo("admin");
         assertThat(fixture.store.view().revision().value()).isEqualTo(1);
@@ -129,7 +124,7 @@ class FirstAdminTest {
     void isNotMadeWhenThereAreUsers() throws IOException {
         fixture.user("boss", Role.ADMIN);
 
-        assertThat(admin(fixture.store, file).ensure()).isEqualTo(new Settled.Present(Optional.empty()));
+        assertThat(admin(fixture.store, file).ensure()).isEmpty();
         assertThat(file).doesNotExist();
         assertThatExceptionOfType(UnauthenticatedException.class).isThrownBy(() -> fixture.logIn("admin", ""));
     }
@@ -139,7 +134,7 @@ class FirstAdminTest {
         admin(fixture.store, file).ensure();
         fixture.users.put(SecurityFixture.ADMIN, FirstAdmin.NAME, null, "another fine password");
 
-        assertThat(admin(fixture.store, file).ensure()).isEqualTo(new Settled.Present(Optional.empty()));
+        assertThat(admin(fixture.store, file).ensure()).isEmpty();
         assertThat(file).doesNotExist();
     }
 
@@ -148,8 +143,7 @@ class FirstAdminTest {
         Files.writeString(file, "chosen by the operator\r\nignored\n");
         FirstAdmin given = given(file);
 
-        assertThat(given.ensure()).as("without the password, which would be logged")
-                .isEqualTo(new Settled.Present(Optional.of(file)));
+        assertThat(given.ensure()).contains(file);
         assertThat(fixture.logIn("admin", "chosen by the operator").name()).isEqualTo("admin");
 
         fixture.users.put(SecurityFixture.ADMIN, FirstAdmin.NAME, null, "another fine password");
