@@ -6185,8 +6185,8 @@ paths:
       summary: Create or update a user
       description: |
         Role admin; all users may change their own password, with `role` left out, by name and current password: no token changes
-        that of its user. A new password ends the user's sessions in the console; tokens of programs go on until they are
-        revoked. The last admin keeps the role.
+        that of its user. A new password ends the user's sessions in the console. If another admin sets it, that also revokes
+        the user's tokens, unless `keepTokens` is true. The last admin keeps the role.
       parameters:
         - $ref: '#/components/parameters/user'
       requestBody:
@@ -12901,6 +12901,7 @@ components:
           maxItems: 100
           items: {type: string}
           description: Of which namespaces the user may read them; not together with `secrets` being true
+        keepTokens: {type: boolean, default: false, description: Whether the user's tokens stay valid when another admin sets the password}
     User:
       type: object
       required: [name, createdAt, secrets, secretNamespaces]

@@ -87,4 +87,10 @@ record TokenLineage(String user) {
     private String prefix(TokenId maker) {
         return PREFIX + user + '/' + maker.value() + '/';
     }
+
+    /** Returns the compare that holds while no token of the user has issued another since a view. */
+    Compare noneMadeSince(ReadView view) {
+        return new Compare(KeyRange.prefix(PREFIX + user + '/'), Compare.Field.MODIFIED, Compare.Relation.LESS,
+                view.revision().value() + 1, null);
+    }
 }

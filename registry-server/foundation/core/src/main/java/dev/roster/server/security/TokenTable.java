@@ -67,11 +67,6 @@ final class TokenTable {
         return deletionsOf(view, limit, token -> token.isOf(user));
     }
 
-    /** Returns operations that delete a user's console session tokens. */
-    static List<Operation> deletionsOfSessions(ReadView view, UserName user, int limit) {
-        return deletionsOf(view, limit, token -> token.isOf(user) && token.description().equals(SESSION));
-    }
-
     /** Returns operations that delete some tokens. */
     static List<Operation> deletionsOf(ReadView view, int limit, Predicate<Token> which) {
         List<Operation> deletions = new ArrayList<>();

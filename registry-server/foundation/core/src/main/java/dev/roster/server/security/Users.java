@@ -108,7 +108,7 @@ public final class Users {
 
     /** Changes only the password of an existing user, with the rights and effects of {@link #put}. */
     public void setPassword(Caller caller, UserName name, String password, PasswordRule rule) {
-        putHashed(caller, name, null, hash(password, rule), null);
+        putHashed(caller, name, null, hash(password, rule), null, false);
     }
 
     private PasswordHash hash(String password, PasswordRule rule) {
@@ -117,8 +117,8 @@ public final class Users {
 
     /**
      * Creates or updates a user. Admins may change any user. A user authenticated by password may change that password;
-     * a token may never change its own user's. A new password ends the user's console sessions; other tokens stay
-     * valid.
+     * a token may never change its own user's. A new password ends the user's console sessions. If another user
+     * sets it, that revokes all of the user's tokens.
      *
      * @param role null keeps the present one; needed for a new user
      * @param password null keeps the present one; needed for a new user
@@ -134,11 +134,22 @@ public final class Users {
      */
     public Change put(Caller caller, UserName name, @Nullable Role role, @Nullable String password,
             @Nullable SecretsRight secrets) {
-        return putHashed(caller, name, role, password == null ? null : hasher.hash(password), secrets);
+        return put(caller, name, role, password, secrets, false);
+    }
+
+    /**
+     * Creates or updates a user.
+     *
+     * @param keepTokens whether a password that another user sets leaves the user's tokens valid
+     */
+    public Change put(Caller caller, UserName name, @Nullable Role role, @Nullable String password,
+            @Nullable SecretsRight secrets, boolean keepTokens) {
+        return putHashed(caller, name, role, password == null ? null : hasher.hash(password), secrets, keepTokens);
     }
 
     private Change putHashed(Caller caller, UserName name, @Nullable Role role, @Nullable PasswordHash hash,
-            @Nullable SecretsRight secrets) {
+            @Nullable SecretsRight secrets, boolean keepTokens) {
+        boolean revokesAll = !keepTokens && !caller.name().equals(name.value());
         return OptimisticChange.byThePresent(store, view -> {
             Optional<StoredUser> present = StoredUser.find(view, name);
             checkAccess(caller, name, role != null || secrets != null, hash != null, present);
@@ -146,18 +157,16 @@ public final class Users {
                 throw new AccessConflictException(
                         name + " is blocked, and a block does not keep a local admin out; lift the block first");
             }
-            List<Operation> sessions = hash == null || present.isEmpty()
+            List<Operation> revoked = hash == null || present.isEmpty()
                     ? List.of()
-                    : TokenTable.deletionsOfSessions(view, name, TokenTable.MAX_PER_USER);
+                    : TokenTable.deletionsOf(view, TokenTable.MAX_PER_USER, token -> token.isOf(name)
+                            && (revokesAll || token.description().equals(TokenTable.SESSION)));
             AuditContext.note("user " + name, present.map(user -> state(user.user())).orElse("none"),
                     "role " + (role == null ? "as before" : role.label()) + ", secrets "
                             + (secrets == null ? "as before" : secrets) + (hash == null ? "" : ", new password")
-                            + (sessions.isEmpty()
-                                    ? ""
-                                    : ", " + sessions.size()
-                                            + (sessions.size() == 1 ? " session ended" : " sessions ended")));
+                            + (revoked.isEmpty() ? "" : ", tokens and sessions revoked: " + revoked.size()));
             return present.isPresent()
-                    ? change(view, present.get(), role, hash, secrets, sessions)
+                    ? change(view, present.get(), role, hash, secrets, revoked)
                     : create(name, role, hash, Objects.requireNonNullElse(secrets, SecretsRight.NONE), List.of());
         }).orElseThrow(() -> overtaken(name));
     }
@@ -230,7 +239,7 @@ public final class Users {
     }
 
     private Optional<Change> change(ReadView view, StoredUser present, @Nullable Role role,
-            @Nullable PasswordHash hash, @Nullable SecretsRight secrets, List<Operation> sessions) {
+            @Nullable PasswordHash hash, @Nullable SecretsRight secrets, List<Operation> revoked) {
         UserName name = present.user().name();
         User user = new User(name, Objects.requireNonNullElse(role, present.user().role()), present.user().createdAt(),
                 Objects.requireNonNullElse(secrets, present.user().secrets()));
@@ -239,7 +248,11 @@ public final class Users {
         if (present.user().role() == Role.ADMIN && user.role() != Role.ADMIN) {
             compares.add(witness(view, name));
         }
-        return commit(compares, user, Objects.requireNonNullElse(hash, present.password()), sessions, false);
+        if (hash != null) {
+            // A token that a leaked one issues meanwhile must not survive.
+            compares.add(new TokenLineage(name.value()).noneMadeSince(view));
+        }
+        return commit(compares, user, Objects.requireNonNullElse(hash, present.password()), revoked, false);
     }
 
     private Optional<Change> commit(List<Compare> compares, User user, PasswordHash hash, List<Operation> further,
