@@ -351,6 +351,10 @@ httpRoute:
     # list of {group, kind, name}: the CA of that certificate, usually a ConfigMap with ca.crt; empty means the gateway's system CAs.
     caCertificateRefs: []
 
+# boolean: whether a NodePort, LoadBalancer, Ingress or HTTPRoute may lack TLS, for example because a load balancer in front of the
+# cluster ends it. Without TLS, passwords, tokens and secrets are readable on the network (helm/README.md).
+allowPlainHttp: false
+
 # list of CIDRs: the proxies whose X-Forwarded-For and X-Forwarded-Proto the server believes; empty means none. Required with an ingress
 # or httpRoute. With an Istio sidecar, connections come from 127.0.0.6/32 or ::6/128 (helm/README.md).
 trustedProxies: []

@@ -91,6 +91,40 @@ defaults, since Argo CD reports a route as out of sync when the API server adds 
 {{- end -}}
 {{- end -}}
 
+{{/* Rejects what would carry passwords and secrets out of the cluster without TLS. */}}
+{{- define "roster.checkPlainHttp" -}}
+{{- $otherwise := "If TLS ends before the cluster, or the network is trusted, set allowPlainHttp=true" -}}
+{{- $exposed := dict "service" .Values.service -}}
+{{- if and (.Values.protocolService).enabled (omit (.Values.protocols | default dict) "dns") -}}
+{{- $_ := set $exposed "protocolService" .Values.protocolService -}}
+{{- end -}}
+{{- range $name, $service := $exposed -}}
+{{- if and (ne ($service.type | default "ClusterIP") "ClusterIP") (not (include "roster.clientTlsSecret" $)) -}}
+{{- fail (printf "%s.type is %s, which exposes passwords and secrets outside the cluster without TLS: set service.tlsSecret or certManager.clients. %s" $name $service.type $otherwise) -}}
+{{- end -}}
+{{- end -}}
+{{- if (.Values.ingress).enabled -}}
+{{- range .Values.ingress.hosts -}}
+{{- $host := .host -}}
+{{- $secured := false -}}
+{{- range $.Values.ingress.tls -}}
+{{- if or (not .hosts) (has $host .hosts) (has (regexReplaceAll "^[^.]+" $host "*") .hosts) -}}{{- $secured = true -}}{{- end -}}
+{{- end -}}
+{{- if not $secured -}}
+{{- fail (printf "ingress.tls does not cover the host %s, which exposes passwords and secrets outside the cluster without TLS: add it there. %s" $host $otherwise) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- if (.Values.httpRoute).enabled -}}
+{{- range .Values.httpRoute.parentRefs -}}
+{{- /* The chart cannot see the listeners, and a parent without a port or a section attaches to all of them. */ -}}
+{{- if and (ne (.kind | default "Gateway") "Service") (ne (int .port) 443) (not (regexMatch "https|websecure" (.sectionName | default ""))) -}}
+{{- fail (printf "httpRoute.parentRefs selects no HTTPS listener of the Gateway %s, which may expose passwords and secrets outside the cluster without TLS: add port: 443, or a sectionName that contains https or websecure. If the listener uses TLS under another name and port, or the network is trusted, set allowPlainHttp=true" .name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
 {{/* Rejects services and routes that could not work. */}}
 {{- define "roster.checkNetwork" -}}
 {{- if and (.Values.ingress).enabled (not .Values.ingress.hosts) -}}
@@ -120,4 +154,5 @@ defaults, since Argo CD reports a route as out of sync when the API server adds 
 {{- end -}}
 {{- end -}}
 {{- end -}}
+{{- if not .Values.allowPlainHttp -}}{{- include "roster.checkPlainHttp" . -}}{{- end -}}
 {{- end -}}

@@ -40,7 +40,7 @@ class CommonValuesTest {
     void passesOnTheUsualFieldsOfKubernetes() {
         Chart chart = Chart.render("""
                 persistence: {storageClass: "-"}
-                service: {type: LoadBalancer, loadBalancerClass: example.org/lb, nodePort: 30740}
+                service: {type: LoadBalancer, tlsSecret: web, loadBalancerClass: example.org/lb, nodePort: 30740}
                 backup: {enabled: true, existingClaim: a, userSecret: a, timeZone: Europe/Berlin}
                 topologySpread: [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, minDomains: 3}]""");
 

@@ -1,6 +1,7 @@
 package dev.roster.system.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.settings.HttpProperties;
 import dev.roster.server.settings.DeploymentProperties;
@@ -55,6 +56,36 @@ class ExposureTest {
         assertThat(protocols.map("spec.selector")).isEqualTo(clients.map("spec.selector"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            service: {type: LoadBalancer}                                                   | service.type
+            service: {type: NodePort}                                                       | service.type
+            protocols: {etcd: 2379}, protocolService: {enabled: true, type: NodePort}       | protocolService.type
+            ingress: {enabled: true, hosts: [{host: a.test}]}                               | a.test
+            ingress: {enabled: true, hosts: [{host: a.test}]}, service: {tlsSecret: web}    | a.test
+            ingress: {enabled: true, hosts: [{host: a.test}, {host: b.test}], tls: [{hosts: [a.test]}]} | b.test
+            ingress: {enabled: true, hosts: [{host: a.b.test}], tls: [{hosts: ['*.test']}]} | a.b.test
+            httpRoute: {enabled: true, parentRefs: [{name: public}]}                        | public
+            httpRoute: {enabled: true, parentRefs: [{name: a, port: 443}, {name: b, sectionName: http}]} | Gateway b
+            """)
+    void plainHttpLeavesTheClusterOnlyIfAValueAllowsIt(String values, String named) {
+        String all = "trustedProxies: [10.1.0.0/24], " + values;
+
+        assertThatThrownBy(() -> Chart.render("{" + all + "}")).hasMessageContainingAll(named, "allowPlainHttp");
+        assertThat(Chart.render("{allowPlainHttp: true, " + all + "}").matching("Service")).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"service: {type: LoadBalancer, tlsSecret: web}",
+            "service: {type: NodePort}, certManager: {clients: true}",
+            "protocols: {dns: 8600}, protocolService: {enabled: true, type: LoadBalancer}",
+            "ingress: {enabled: true, hosts: [{host: a.example.test}], tls: [{hosts: ['*.example.test']}]}",
+            "ingress: {enabled: true, hosts: [{host: a.test}], tls: [{secretName: any}]}",
+            "httpRoute: {enabled: true, parentRefs: [{name: a, port: 443}, {name: b, sectionName: roster-https}]}"})
+    void exposesTlsAndDnsWithoutThatValue(String values) {
+        assertThat(Chart.render("{trustedProxies: [10.1.0.0/24], " + values + "}").matching("Service")).isNotEmpty();
+    }
+
     @Test
     void theIngressPassesStreamsAndLargeBodies() {
         var chart = ValueSet.INGRESS.render();
@@ -98,6 +129,7 @@ class ExposureTest {
     void theRouteSpellsOutDefaultsAndMayOmitTimeouts() {
         var route = Chart.render("""
                 trustedProxies: [10.1.0.0/24]
+                allowPlainHttp: true
                 httpRoute:
                   enabled: true
                   requestTimeout: ""
@@ -136,7 +168,8 @@ class ExposureTest {
     void openShiftsRouterUsesTlsIfTheMembersDo(String values, @Nullable String termination,
             @Nullable String authority) {
         var annotations = Chart
-                .render("trustedProxies: [10.1.0.0/24]\ningress: {enabled: true, hosts: [{host: a.test}]}\n" + values)
+                .render("trustedProxies: [10.1.0.0/24]\ningress: {enabled: true, hosts: [{host: a.test}], tls: [{}]}\n"
+                        + values)
                 .only("Ingress", "demo-roster").map("metadata.annotations");
 
         assertThat(annotations.get("route.openshift.io/termination")).isEqualTo(termination);
@@ -168,7 +201,7 @@ class ExposureTest {
                 extraEnv: [{name: SERVER_FORWARDHEADERSSTRATEGY, value: NONE}]
                 httpRoute:
                   enabled: true
-                  parentRefs: [{name: public}]
+                  parentRefs: [{name: public, port: 443}]
                   rules:
                     - filters: [{type: RequestRedirect, requestRedirect: {scheme: https}}]
                     - filters: [{type: URLRewrite, urlRewrite: {hostname: roster}}]""").only("HTTPRoute",
@@ -183,7 +216,7 @@ class ExposureTest {
             "extraEnv: [{name: SERVER_FORWARDHEADERSSTRATEGY, value: native}]",
             "properties: {roster.http.trusted-proxies: 10.1.0.0/24}"})
     void forwardingThatIsSetOtherwiseIsLeftAlone(String values) {
-        var chart = Chart.render("httpRoute: {enabled: true, parentRefs: [{name: public}]}\n" + values);
+        var chart = Chart.render("httpRoute: {enabled: true, parentRefs: [{name: public, port: 443}]}\n" + values);
 
         assertThat(chart.only("HTTPRoute", "demo-roster").text("spec.rules.0.matches.0.path.value")).isEqualTo("/");
         assertThat(chart.matching("BackendTLSPolicy")).isEmpty();

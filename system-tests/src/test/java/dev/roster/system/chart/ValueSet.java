@@ -19,7 +19,7 @@ enum ValueSet {
              apply: null, readReplicas: null, upgradeWithoutMajority: null, probes: {serviceLeadsTo: null, startupSeconds: 60, periodSeconds: 5},
              service: {tlsSecret: null, tlsHost: null, tlsTrustKey: null, sessionAffinity: null, appProtocol: null,
                        externalTrafficPolicy: null, loadBalancerSourceRanges: null, protocolPorts: null,
-                       type: NodePort, port: 80, annotations: {a: b}},
+                       type: NodePort, port: 80, annotations: {a: b}}, allowPlainHttp: true,
              replicaCount: 5, image: {repository: example.org/roster, tag: "1", pullPolicy: Always},
              imagePullSecrets: [{name: pull}], nameOverride: registry, properties: {logging.level.root: WARN},
              extraEnv: [{name: A, value: b}], admin: {passwordSecret: sesame}, tls: {validityDays: 90},
@@ -35,7 +35,7 @@ enum ValueSet {
              serviceAccount: {create: false}, topologySpread: []}"""),
 
     SEVEN_WITH_ALL_PROTOCOLS(0, """
-            {replicaCount: 7, service: {type: LoadBalancer}, probes: {serviceLeadsTo: readers},
+            {replicaCount: 7, allowPlainHttp: true, service: {type: LoadBalancer}, probes: {serviceLeadsTo: readers},
              protocols: {etcd: 2379, eureka: 8761, config: 8888, consul: 8500, dns: 8600, nacos: 8848, zookeeper: 2181, apollo: 8080},
              topologySpread: [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}"""),
 
@@ -105,6 +105,7 @@ enum ValueSet {
 
     LOAD_BALANCERS(0, """
             protocols: {etcd: 2379, dns: 8600}
+            allowPlainHttp: true
             service: {type: LoadBalancer, externalTrafficPolicy: Local, protocolPorts: false}
             protocolService: {enabled: true, type: LoadBalancer, annotations: {a: b}, sessionAffinity: ClientIP,
                               loadBalancerSourceRanges: [10.0.0.0/8]}"""),
