@@ -10006,10 +10006,14 @@ components:
         role: {$ref: '#/components/schemas/Role', description: 'What its members may do everywhere; none for a new group, otherwise the current one stays'}
         members: {type: array, maxItems: 300, items: {type: string}, description: All members; otherwise the current ones stay}
         revision: {type: integer, format: int64, minimum: 0, description: 'That of the group that the caller has seen, 0 for none: another one is not replaced then'}
+        secrets: {type: boolean, description: Whether its members may read the secrets of all namespaces. Without this and `secretNamespaces` the current right stays}
+        secretNamespaces: {type: array, maxItems: 100, items: {type: string}, description: Of which namespaces they may read them; not together with `secrets` being true}
     Group:
       type: object
-      required: [name, members, createdAt, revision]
+      required: [name, members, createdAt, revision, secrets, secretNamespaces]
       properties:
+        secrets: {type: boolean, description: Whether its members may read the secrets of all namespaces}
+        secretNamespaces: {type: array, items: {type: string}, description: Of which namespaces they may read them otherwise}
         name: {type: string}
         role: {$ref: '#/components/schemas/Role', description: Absent for none}
         members: {type: array, items: {type: string}}
@@ -12879,12 +12883,14 @@ components:
 
     Identity:
       type: object
-      required: [name, role, grants]
+      required: [name, role, grants, secrets, secretNamespaces]
       properties:
         name: {type: string}
         role: {$ref: '#/components/schemas/Role', description: The highest that the caller has anywhere}
         everywhere: {$ref: '#/components/schemas/Role', description: What holds in all namespaces and in what belongs to none; absent for none}
         grants: {type: array, items: {$ref: '#/components/schemas/NamespaceGrants'}, description: What else was granted}
+        secrets: {type: boolean, description: Whether the caller may read the secrets of all namespaces}
+        secretNamespaces: {type: array, items: {type: string}, description: Of which namespaces the caller may read them otherwise}
     UserRequest:
       type: object
       additionalProperties: false

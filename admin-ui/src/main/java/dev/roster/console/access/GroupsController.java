@@ -5,6 +5,7 @@ import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.HolderGrants;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
+import dev.roster.console.access.SecretsChoice.Scope;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
@@ -32,6 +33,11 @@ class GroupsController {
     @ModelAttribute("roles")
     Role[] roles() {
         return Role.values();
+    }
+
+    @ModelAttribute("scopes")
+    Scope[] scopes() {
+        return Scope.values();
     }
 
     @GetMapping
@@ -89,6 +95,36 @@ class GroupsController {
         return "redirect:/console/groups/{name}";
     }
 
+    @PostMapping("/{name}/secrets")
+    String changeSecrets(@PathVariable String name, @RequestParam Scope secrets,
+            @RequestParam(defaultValue = "") String namespaces, @RequestParam long revision, Api api, Model model,
+            HttpServletResponse response, RedirectAttributes redirect) {
+        SecretsChoice choice = new SecretsChoice(secrets, namespaces.strip());
+        Flaw flaw = choice.flaw();
+        try {
+            if (flaw == null) {
+                api.tell(ApiCall.put("/groups/{group}", name)
+                        .body(new GroupRequest(null, null, revision, choice.everywhere(), choice.names())));
+                Flash.done(redirect, "users.secrets-changed", name);
+            }
+        } catch (RefusedException e) {
+            if (e.is("conflict")) {
+                Flash.problem(redirect, "access.overtaken");
+            } else if (e.is("invalid-argument")) {
+                flaw = Flaw.of(e, SecretsChoice.FIELD);
+            } else {
+                throw e;
+            }
+        }
+        if (flaw != null) {
+            response.setStatus(400);
+            model.addAttribute("choice", choice).addAttribute("secretsFlaw", flaw);
+            return page("console/access/group", name, api, model, response);
+        }
+        redirect.addAttribute("name", name);
+        return "redirect:/console/groups/{name}";
+    }
+
     @GetMapping("/{name}/delete")
     String confirmDeletion(@PathVariable String name, Rights rights, Api api, Model model,
             HttpServletResponse response) {
@@ -124,6 +160,7 @@ class GroupsController {
             return "console/access/group-gone";
         }
         model.addAttribute("group", found.get());
+        model.asMap().putIfAbsent("choice", SecretsChoice.of(found.get().secrets(), found.get().secretNamespaces()));
         model.addAttribute("granted", api
                 .list(ApiCall.get("/grants/{holder}", "group:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
         return view;

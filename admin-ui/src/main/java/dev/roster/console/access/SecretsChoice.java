@@ -1,6 +1,5 @@
 package dev.roster.console.access;
 
-import dev.roster.api.security.User;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +22,9 @@ record SecretsChoice(Scope scope, String namespaces) {
         NONE, SOME, ALL
     }
 
-    /** Returns what a user has. */
-    static SecretsChoice of(User user) {
-        List<String> names = user.secretNamespaces();
-        Scope scope = user.secrets() ? Scope.ALL : names.isEmpty() ? Scope.NONE : Scope.SOME;
+    /** Returns what a user or a group has. */
+    static SecretsChoice of(boolean everywhere, List<String> names) {
+        Scope scope = everywhere ? Scope.ALL : names.isEmpty() ? Scope.NONE : Scope.SOME;
         return new SecretsChoice(scope, String.join(", ", names));
     }
 

@@ -140,7 +140,7 @@ class UsersController {
         }
         model.addAttribute("subject", found.get());
         if (!model.containsAttribute("choice")) {
-            model.addAttribute("choice", SecretsChoice.of(found.get()));
+            model.addAttribute("choice", SecretsChoice.of(found.get().secrets(), found.get().secretNamespaces()));
         }
         return view;
     }

@@ -114,7 +114,9 @@ record ApiRequest(Operation operation, Map<String, String> form) {
     }
 
     private String value(Parameter parameter) {
-        return form.getOrDefault(parameter.field(), "");
+        String value = form.getOrDefault(parameter.field(), "");
+        // The API's default is plain text for a user who may read secrets, which a page shows only on request.
+        return value.isEmpty() && parameter.field().equals("query.secrets") ? "masked" : value;
     }
 
     private static String quoted(String text) {

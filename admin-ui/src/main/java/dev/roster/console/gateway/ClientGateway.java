@@ -46,8 +46,12 @@ final class ClientGateway implements Gateway, DisposableBean {
     @Override
     public IssuedToken signIn(String user, String password, Duration ttl) {
         Credentials credentials = Credentials.user(user, password);
-        return Calls.answer(() -> client().as(() -> credentials).security()
-                .issueToken(new TokenRequest(SessionToken.DESCRIPTION, null, ttl)));
+        return Calls.answer(() -> {
+            var security = client().as(() -> credentials).security();
+            Identity held = security.identity();
+            return security.issueToken(
+                    new TokenRequest(SessionToken.DESCRIPTION, null, ttl, held.secrets(), held.secretNamespaces(), null));
+        });
     }
 
     @Override

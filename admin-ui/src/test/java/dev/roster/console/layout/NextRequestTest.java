@@ -100,7 +100,7 @@ class NextRequestTest extends PageTest {
     }
 
     private void createGroup() {
-        Group group = new Group("payments", null, List.of(), NOW, 1);
+        Group group = new Group("payments", null, List.of(), NOW, 1, false, List.of());
         server.respond("PUT /groups/payments", group);
         server.respond("GET /groups", List.of(group));
         browser.open("/console/groups");

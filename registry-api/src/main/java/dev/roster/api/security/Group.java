@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param members names of users
  * @param createdAt when it was created
  * @param revision store revision of its last change
+ * @param secrets whether its members may read the configuration secrets of all namespaces
+ * @param secretNamespaces of which namespaces they may read them otherwise
  */
-public record Group(String name, @Nullable Role role, List<String> members, Instant createdAt, long revision) {
+public record Group(String name, @Nullable Role role, List<String> members, Instant createdAt, long revision, boolean secrets, List<String> secretNamespaces) {
     public Group {
         members = List.copyOf(members);
+        secretNamespaces = secretNamespaces == null ? List.of() : List.copyOf(secretNamespaces);
     }
 }

@@ -111,9 +111,8 @@ public final class Failures {
     }
 
     private static String loginHint(Problem denial) {
-        return denial.detail().contains("secrets")
-                ? " A token from 'login' reads secrets only after 'login --secrets --namespace=…'."
-                : " If that was granted after your 'roster login', sign in again.";
+        return " If that was granted after your 'roster login', sign in again."
+                + (denial.detail().contains("secrets") ? " An admin can use 'login --secrets'." : "");
     }
 
     /** Describes a server's problem, with the violations that its detail does not name. */

@@ -2,6 +2,7 @@ package dev.roster.cli.connection;
 
 import dev.roster.api.security.Identity;
 import dev.roster.api.security.IssuedToken;
+import dev.roster.api.security.Role;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Refused;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -33,7 +35,7 @@ public final class LoginCommand extends NamespaceOptions implements Callable<Str
     @Option(names = "--ttl", paramLabel = "DURATION", description = "How long the new token is valid. Default: 12h.")
     private @Nullable Duration ttl;
 
-    @Option(names = "--secrets", description = "Lets the new token read the secrets of the namespace.")
+    @Option(names = "--secrets", description = "Lets an admin's token read the secrets of all namespaces. Without it, a token reads those that its user may read.")
     private boolean secrets;
 
     @Option(names = "--sso", description = "Signs in at the server's identity provider, in a browser on this machine.")
@@ -70,20 +72,31 @@ public final class LoginCommand extends NamespaceOptions implements Callable<Str
         Credentials credentials = server.hasCredentials() ? server.credentials() : prompt();
         try {
             ApiOperations api = server.connect(credentials).api();
-            String user = api.ask(ApiCall.get("/identity"), Identity.class).name();
+            Identity identity = api.ask(ApiCall.get("/identity"), Identity.class);
+            String user = identity.name();
             String signedIn = signedIn(user, name);
             if (credentials instanceof Credentials.Token token && ttl == null && !secrets) {
                 save(name, token.secret(), false, null, null);
                 return signedIn;
             }
-            IssuedToken issued = api.ask(ApiCall.post("/tokens").body(
-                    new TokenRequest("Command line", null, ttl, null, secrets ? List.of(namespace()) : null, null)),
+            IssuedToken issued = api.ask(ApiCall.post("/tokens").body(tokenRequest(identity, credentials)),
                     IssuedToken.class);
             save(name, issued.secret(), true, credentials instanceof Credentials.Token ? null : user, null);
             return signedIn + " Its token expires at " + Table.cell(issued.token().expiresAt()) + ".";
         } catch (RosterException e) {
             throw server.failure(e);
         }
+    }
+
+    /** Asks for the caller's own right to read secrets, and with {@code --secrets} for more, which the server may deny. */
+    private TokenRequest tokenRequest(Identity caller, Credentials credentials) throws Refused {
+        boolean everywhere = caller.secrets()
+                || (secrets && caller.everywhere() == Role.ADMIN && !(credentials instanceof Credentials.Token));
+        List<String> namespaces = new ArrayList<>(caller.secretNamespaces());
+        if (secrets) {
+            namespaces.add(namespace());
+        }
+        return new TokenRequest("Command line", null, ttl, everywhere, everywhere ? null : namespaces, null);
     }
 
     private String singleSignOn(String name, ProviderSession.@Nullable Client last)

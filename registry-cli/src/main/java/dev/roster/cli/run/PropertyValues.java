@@ -39,7 +39,7 @@ final class PropertyValues {
     private String resolve(String text, String place) throws Refused {
         if (text.contains(TextDiff.MASK)) {
             throw new Refused(place + " has a secret that is masked for you. Use a token that may read secrets,"
-                    + " from 'login --secrets' or 'app NAME --secrets'.");
+                    + " from 'login' as a user who may, or from 'app NAME --secrets'.");
         }
         if (text.indexOf(0) >= 0) {
             throw new Refused(place + " has a NUL character, which no variable can hold. Encode it as Base64.");

@@ -141,6 +141,27 @@ class OnePersonTest {
         assertThat(call(byToken, issue, body).path("status").asInt()).isEqualTo(403);
     }
 
+    @Test
+    void aGroupGivesTheRightToReadSecretsByEitherProvider() throws Exception {
+        String read = "GET /namespaces/vaulted/effective-config?application=orders&secrets=plain";
+        call(server.admin(), "PUT /groups/platform", "{'secretNamespaces':['vaulted']}");
+        String session = "Bearer " + call(EVE_IN_LDAP, "POST /tokens",
+                "{'description':'mine','secretNamespaces':['vaulted']}").path("secret").asString();
+        String without = "Bearer "
+                + call(EVE_IN_LDAP, "POST /tokens", "{'description':'mine'}").path("secret").asString();
+
+        for (String holder : List.of(person("5", "user5"), EVE_IN_LDAP, session)) {
+            assertThat(call(holder, read, "").path("application").asString()).isEqualTo("orders");
+            assertThat(call(holder, read.replace("vaulted", "shop"), "").path("status").asInt()).isEqualTo(403);
+        }
+        assertThat(call(without, read, "").path("status").asInt()).isEqualTo(403);
+
+        call(server.admin(), "PUT /groups/platform", "{'secrets':false}");
+        for (String former : List.of(person("5", "user5"), EVE_IN_LDAP)) {
+            assertThat(call(former, read, "").path("status").asInt()).isEqualTo(403);
+        }
+    }
+
     private static String person(String subject, String name) {
         return "Bearer " + sso.token(Instant.now(), Duration.ofHours(1),
                 claims -> claims.subject(subject).claim("preferred_username", name));

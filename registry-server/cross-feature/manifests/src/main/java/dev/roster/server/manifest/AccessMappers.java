@@ -12,6 +12,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Grant;
 import dev.roster.server.security.Grantee;
 import dev.roster.server.security.Grants;
+import dev.roster.server.security.Group;
 import dev.roster.server.security.Groups;
 import dev.roster.server.security.OriginalName;
 import dev.roster.server.security.Role;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,11 +97,12 @@ final class AccessMappers {
 
         @Override
         public Optional<String> accessTo(Set<String> namespaces, Caller caller, ObjectId id) {
+            Predicate<Group> readsSecrets = group -> namespaces.stream().map(NamespaceName::new).anyMatch(group.secrets()::includes);
             return groups.find(caller, new UserName(id.name()))
-                    .filter(one -> one.group().role() != Role.NONE
+                    .filter(one -> one.group().role() != Role.NONE || readsSecrets.test(one.group())
                             || one.granted().stream().anyMatch(grant -> namespaces.contains(grant.namespace().value())))
                     .map(one -> (one.group().role() == Role.NONE ? "its grants" : everywhere(one.group().role()))
-                            + " for the members " + one.group().members().stream().map(UserName::value).toList());
+                            + (readsSecrets.test(one.group()) ? " and reading secrets" : "") + " for the members " + one.group().members().stream().map(UserName::value).toList());
         }
 
         private static Object form(Role role, SortedSet<UserName> members) {

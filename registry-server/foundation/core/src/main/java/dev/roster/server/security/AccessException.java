@@ -58,7 +58,7 @@ public abstract sealed class AccessException extends ReportedException {
         /** Denies access to the secrets of something, such as {@code namespace shop}. */
         static ForbiddenException ofSecrets(String of) {
             return new ForbiddenException("the right to read the secrets of " + of
-                    + " is needed, which an admin gives to a user or a token");
+                    + " is needed, which an admin gives to a user, a group or a token");
         }
 
         /** Denies a token that tries to change its own user's password. */

@@ -138,7 +138,7 @@ public final class Applications {
      * @param description what it is for, 1 to 200 characters without control characters
      * @param ttl 1 min to 366 days; null means 12 hours
      * @param secrets whether it may read the secrets of its namespace; the caller must have that right, or be a global
-     *     admin authenticated by password or single sign-on
+     *     admin
      * @param renewableFor how long the token can be renewed, at most 3,660 days; zero for never. Renewal requires a
      *     password or single sign-on. With those null means three years, and otherwise never
      */
@@ -146,7 +146,10 @@ public final class Applications {
             boolean secrets, @Nullable Duration renewableFor) {
         caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
         SecretsRight right = secrets ? SecretsRight.of(Set.of(name.namespace())) : SecretsRight.NONE;
-        Tokens.checkSecrets(caller, right);
+        // A global admin gives the right to applications as to users and groups, without holding it.
+        if (secrets && !caller.may(Role.ADMIN, AccessScope.EVERYWHERE)) {
+            caller.requireSecrets(name.namespace());
+        }
         if (caller.means() == Caller.Means.NONE) {
             throw new AccessConflictException("security is disabled, so no token is needed");
         }

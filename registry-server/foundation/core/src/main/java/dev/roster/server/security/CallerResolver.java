@@ -2,6 +2,7 @@ package dev.roster.server.security;
 
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.ExternalIdentity.Person;
+import dev.roster.server.security.RightsResolver.Held;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
@@ -56,15 +57,12 @@ public final class CallerResolver {
             ApplicationName application = found.token().scope().application();
             Person person = found.token().scope().person();
             if (person != null) {
-                Rights rights = resolver.of(view, person.groups())
-                        .within(found.token().scope().limit(found.token().role()));
-                return Optional.of(new Caller(person.callerName(), rights, Caller.Means.TOKEN, address,
-                        found.token().id(), SecretsRight.NONE, 0));
+                return Optional.of(caller(found.token(), person.callerName(), resolver.of(view, person.groups()), address));
             }
             return application == null
                     ? view.find(StoredUser.key(new UserName(found.token().user()))).map(users::decode)
                             .filter(user -> found.created().isAfter(user.created()))
-                            .map(user -> caller(found.token(), user.user(), resolver.of(view, user.user()), address))
+                            .map(user -> caller(found.token(), found.token().user(), resolver.of(view, user.user()), address))
                     : view.find(StoredApplication.key(application)).map(applications::decode)
                             .filter(known -> found.created().isAfter(known.created()))
                             .map(known -> new Caller(application.toString(), resolver.of(view, known.application()),
@@ -84,9 +82,10 @@ public final class CallerResolver {
      */
     Optional<Caller> findCaller(ReadView view, ExternalIdentity voucher, Caller.Means means, String address) {
         return switch (voucher) {
-            case Person person -> Optional.of(new Caller(person.callerName(),
-                    resolver.of(view, person.groups()), means, address, null, SecretsRight.NONE, 0,
-                    person));
+            case Person person -> {
+                Held held = resolver.of(view, person.groups());
+                yield Optional.of(new Caller(person.callerName(), held.rights(), means, address, null, held.secrets(), 0, person));
+            }
             case ExternalIdentity.Workload workload -> StoredApplication.find(view, workload.application())
                     .map(known -> new Caller(workload.application().toString(),
                             resolver.of(view, known.application()), means, address, null,
@@ -97,7 +96,7 @@ public final class CallerResolver {
     /** Returns a user or application by name, without authentication; it has no rights if it does not exist. */
     Caller named(ReadView view, String name, String address) {
         Optional<Rights> rights = UserName.isValid(name)
-                ? StoredUser.find(view, new UserName(name)).map(user -> resolver.of(view, user.user()))
+                ? StoredUser.find(view, new UserName(name)).map(user -> resolver.of(view, user.user()).rights())
                 : ExternalIdentity.isOfPerson(name)
                         ? Optional.empty()
                         : StoredApplication.find(view, ApplicationName.parse(name))
@@ -128,11 +127,11 @@ public final class CallerResolver {
         return caller;
     }
 
-    private static Caller caller(Token token, User user, Rights rights, String address) {
-        SecretsRight gives = rights.allow(Role.ADMIN, AccessScope.EVERYWHERE)
+    private static Caller caller(Token token, String user, Held held, String address) {
+        SecretsRight gives = held.rights().allow(Role.ADMIN, AccessScope.EVERYWHERE)
                 ? SecretsRight.EVERYWHERE
-                : user.secrets();
-        return new Caller(user.name().value(), rights.within(token.scope().limit(token.role())), Caller.Means.TOKEN,
+                : held.secrets();
+        return new Caller(user, held.rights().within(token.scope().limit(token.role())), Caller.Means.TOKEN,
                 address, token.id(), token.secrets().within(gives), 0);
     }
 }

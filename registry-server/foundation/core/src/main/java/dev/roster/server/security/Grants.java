@@ -188,13 +188,15 @@ public final class Grants {
                 "the grants of " + holder + " are being changed concurrently, try again"));
     }
 
-    /** Returns whether a namespace has an application, or is named in a grant or in a user's right to secrets. */
+    /** Returns whether a namespace has an application, or is named in a grant or in a right to read secrets. */
     public static boolean givesAccess(ReadView view, NamespaceName namespace) {
         return view.count(StoredApplication.all(namespace)) > 0
                 || view.read(StoredGrants.ALL, Integer.MAX_VALUE).keys().stream()
                         .anyMatch(entry -> entry.key().utf8().endsWith("/" + namespace))
                 || view.read(Users.ALL, Integer.MAX_VALUE).keys().stream()
-                        .anyMatch(entry -> StoredUser.of(entry).user().secrets().namespaces().contains(namespace));
+                        .anyMatch(entry -> StoredUser.of(entry).user().secrets().namespaces().contains(namespace))
+                || view.read(StoredGroup.ALL, Integer.MAX_VALUE).keys().stream()
+                        .anyMatch(entry -> StoredGroup.of(entry).group().secrets().namespaces().contains(namespace));
     }
 
     /**

@@ -99,7 +99,17 @@ public final class Groups {
      */
     public Group put(Caller caller, UserName name, @Nullable Role role, @Nullable SortedSet<UserName> members,
             @Nullable Long seen) {
-        return write(caller, name, role, members, seen, List.of());
+        return put(caller, name, role, members, seen, null);
+    }
+
+    /**
+     * Creates or updates a group, including its members' right to read secrets.
+     *
+     * @param secrets null keeps the current right
+     */
+    public Group put(Caller caller, UserName name, @Nullable Role role, @Nullable SortedSet<UserName> members,
+            @Nullable Long seen, @Nullable SecretsRight secrets) {
+        return write(caller, name, role, members, seen, secrets, List.of());
     }
 
     /**
@@ -108,7 +118,7 @@ public final class Groups {
      * @throws AccessConflictException if the name is taken
      */
     public void add(Caller caller, OriginalName name) {
-        write(caller, name.stored(), Role.NONE, null, 0L, StoredOriginalNames.GROUPS.put(name));
+        write(caller, name.stored(), Role.NONE, null, 0L, null, StoredOriginalNames.GROUPS.put(name));
     }
 
     /** Returns the name with which a group was {@linkplain #add added}. */
@@ -117,8 +127,9 @@ public final class Groups {
     }
 
     private Group write(Caller caller, UserName name, @Nullable Role role, @Nullable SortedSet<UserName> members,
-            @Nullable Long seen, List<Operation> further) {
+            @Nullable Long seen, @Nullable SecretsRight secrets, List<Operation> further) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        Optional.ofNullable(secrets).ifPresent(SecretsRight::checkSize);
         if (members != null && members.size() > MAX_MEMBERS) {
             throw new InvalidArgumentException("members", members.size() + " members", "at most " + MAX_MEMBERS);
         }
@@ -132,6 +143,7 @@ public final class Groups {
             SortedSet<UserName> before = present == null ? Collections.emptySortedSet() : present.members();
             Group group = new Group(name,
                     Objects.requireNonNullElse(role, present == null ? Role.NONE : present.role()),
+                    Objects.requireNonNullElse(secrets, present == null ? SecretsRight.NONE : present.secrets()),
                     Objects.requireNonNullElse(members, before),
                     present == null ? clock.instant() : present.createdAt(),
                     0);
@@ -154,7 +166,7 @@ public final class Groups {
             without(before, group.members()).forEach(left -> operations.add(StoredGroup.leave(left, name)));
             TxnResult result = Outcome.await(store.commit(new Txn(compares, operations, List.of())));
             return result.succeeded()
-                    ? Optional.of(new Group(name, group.role(), group.members(), group.createdAt(),
+                    ? Optional.of(new Group(name, group.role(), group.secrets(), group.members(), group.createdAt(),
                             result.revision().value()))
                     : Optional.empty();
         }).orElseThrow(() -> overtaken(name));
@@ -194,7 +206,8 @@ public final class Groups {
     }
 
     private static String state(Group group) {
-        return "role " + group.role().label() + ", members " + group.members();
+        return "role " + group.role().label() + ", members " + group.members()
+                + (group.secrets().isNone() ? "" : ", secrets " + group.secrets());
     }
 
     private static AccessConflictException overtaken(UserName name) {

@@ -30,7 +30,10 @@ final class RightsResolver {
     /** The cache key: a grantee, or the groups of an external user. */
     private record Question(Object who, Role everywhere) {}
 
-    private record Known(Revision changed, Rights rights) {}
+    /** What a user or an application may do, and whose secrets it may read. */
+    record Held(Rights rights, SecretsRight secrets) {}
+
+    private record Known(Revision changed, Held held) {}
 
     RightsResolver(Store store) {
         this.store = store;
@@ -42,16 +45,18 @@ final class RightsResolver {
     }
 
     /** Returns what a user may do. */
-    Rights of(ReadView view, User user) {
-        return find(view, new Question(Grantee.of(user.name()), user.role()), () -> {
+    Held of(ReadView view, User user) {
+        Held held = find(view, new Question(Grantee.of(user.name()), user.role()), () -> {
             Map<NamespaceName, List<Grant>> granted = new TreeMap<>();
             add(view, Grantee.of(user.name()), granted, (_, _) -> {});
             return withGroups(view, StoredGroup.of(view, user.name()), user.role(), granted);
         });
+        // A change of the user's own right does not empty the cache.
+        return new Held(held.rights, user.secrets().and(held.secrets));
     }
 
     /** Returns the rights that come from these groups alone, ignoring groups that do not exist. */
-    Rights of(ReadView view, SortedSet<UserName> groups) {
+    Held of(ReadView view, SortedSet<UserName> groups) {
         return find(view, new Question(groups, Role.NONE),
                 () -> withGroups(view,
                         groups.stream().flatMap(name -> StoredGroup.find(view, name).stream()).map(StoredGroup::group)
@@ -59,7 +64,7 @@ final class RightsResolver {
                         Role.NONE, new TreeMap<>()));
     }
 
-    private Rights withGroups(ReadView view, List<Group> groups, Role own,
+    private Held withGroups(ReadView view, List<Group> groups, Role own,
             Map<NamespaceName, List<Grant>> granted) {
         Role everywhere = own;
         Map<String, UserName> givers = new HashMap<>();
@@ -71,7 +76,8 @@ final class RightsResolver {
             add(view, Grantee.ofGroup(group.name()), granted,
                     (namespace, grant) -> givers.put(Rights.reason(grant, namespace), group.name()));
         }
-        return Rights.of(everywhere, granted, this::isApplication).by(givers);
+        return new Held(Rights.of(everywhere, granted, this::isApplication).by(givers),
+                groups.stream().map(Group::secrets).reduce(SecretsRight.NONE, SecretsRight::and));
     }
 
     /** Returns what an application may do. */
@@ -80,25 +86,25 @@ final class RightsResolver {
             Map<NamespaceName, List<Grant>> granted = new TreeMap<>();
             granted.put(application.name().namespace(), application.ownGrants());
             add(view, Grantee.of(application.name()), granted, (_, _) -> {});
-            return Rights.of(Role.NONE, granted, this::isApplication);
-        });
+            return new Held(Rights.of(Role.NONE, granted, this::isApplication), SecretsRight.NONE);
+        }).rights;
     }
 
-    private Rights find(ReadView view, Question question, Supplier<Rights> rights) {
+    private Held find(ReadView view, Question question, Supplier<Held> held) {
         Optional<Revision> changed = StoredGrants.changed(view);
         if (changed.isEmpty()) {
-            return Rights.of(question.everywhere);
+            return new Held(Rights.of(question.everywhere), SecretsRight.NONE);
         }
         Known present = known.get(question);
         if (present == null || !present.changed.equals(changed.get())) {
-            present = new Known(changed.get(), rights.get());
+            present = new Known(changed.get(), held.get());
             if (known.size() >= MAX_KEPT) {
                 // This many callers between two changes are rare; the cache simply refills.
                 known.clear();
             }
             known.put(question, present);
         }
-        return present.rights;
+        return present.held;
     }
 
     /** Adds a grantee's grants, and reports those that are new. */

@@ -22,14 +22,18 @@ final class SecretsRecord {
     }
 
     static SecretsRight read(ValueReader reader) {
-        if (reader.version() == WITHOUT_SECRETS) {
-            return SecretsRight.NONE;
-        }
+        return switch (reader.version()) {
+            case WITHOUT_SECRETS -> SecretsRight.NONE;
+            case WITHOUT_NAMESPACES -> reader.flag("secrets") ? SecretsRight.EVERYWHERE : SecretsRight.NONE;
+            default -> readRight(reader);
+        };
+    }
+
+    /** Reads what {@link #write} wrote, in a record of any kind. */
+    static SecretsRight readRight(ValueReader reader) {
         boolean everywhere = reader.flag("secrets");
         TreeSet<NamespaceName> namespaces = new TreeSet<>();
-        if (reader.version() > WITHOUT_NAMESPACES) {
-            reader.texts("secretNamespaces").forEach(name -> namespaces.add(new NamespaceName(name)));
-        }
+        reader.texts("secretNamespaces").forEach(name -> namespaces.add(new NamespaceName(name)));
         return new SecretsRight(everywhere, namespaces);
     }
 }

@@ -36,10 +36,6 @@ public record SecretsRight(boolean everywhere, SortedSet<NamespaceName> namespac
             throw new InvalidArgumentException("secretNamespaces", text(namespaces),
                     "none, since secrets is true and means all namespaces");
         }
-        if (namespaces.size() > MAX_NAMESPACES) {
-            throw new InvalidArgumentException("secretNamespaces", namespaces.size() + " namespaces",
-                    "at most " + MAX_NAMESPACES);
-        }
         namespaces = Collections.unmodifiableSortedSet(new TreeSet<>(namespaces));
     }
 
@@ -68,6 +64,24 @@ public record SecretsRight(boolean everywhere, SortedSet<NamespaceName> namespac
         SortedSet<NamespaceName> both = new TreeSet<>(namespaces);
         both.retainAll(other.namespaces);
         return of(both);
+    }
+
+    /** Returns the right to the namespaces of both. */
+    SecretsRight and(SecretsRight other) {
+        if (includes(other) || other.everywhere) {
+            return includes(other) ? this : other;
+        }
+        SortedSet<NamespaceName> all = new TreeSet<>(namespaces);
+        all.addAll(other.namespaces);
+        return of(all);
+    }
+
+    /** Rejects a right that is too long to be given at once. Those of several groups may add up to more. */
+    void checkSize() {
+        if (namespaces.size() > MAX_NAMESPACES) {
+            throw new InvalidArgumentException("secretNamespaces", namespaces.size() + " namespaces",
+                    "at most " + MAX_NAMESPACES);
+        }
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -27,6 +28,8 @@ record StoredGroup(Group group, Revision modified) {
     static final KeyRange ALL = KeyRange.prefix(PREFIX);
     private static final String MEMBERS = "security/member/";
     private static final int VERSION = 1;
+    /** Adds the right to read secrets. Only a group that has one is written in it, which needs a finalized upgrade. */
+    private static final int WITH_SECRETS = 2;
 
     static Key key(UserName name) {
         return Key.of(PREFIX + name.value());
@@ -37,20 +40,26 @@ record StoredGroup(Group group, Revision modified) {
     }
 
     static StoredGroup of(KeyValue entry) {
-        ValueReader reader = new ValueReader(entry.value(), VERSION);
+        ValueReader reader = new ValueReader(entry.value(), WITH_SECRETS);
         UserName name = new UserName(entry.key().utf8().substring(PREFIX.length()));
         Role role = reader.choice("role", Role.class);
         SortedSet<UserName> members = new TreeSet<>();
         reader.texts("members").forEach(member -> members.add(new UserName(member)));
-        Group group = new Group(name, role, members, reader.instant("createdAt"), entry.modified().value());
+        Instant createdAt = reader.instant("createdAt");
+        SecretsRight secrets = reader.version() == VERSION ? SecretsRight.NONE : SecretsRecord.readRight(reader);
+        Group group = new Group(name, role, secrets, members, createdAt, entry.modified().value());
         reader.end();
         return new StoredGroup(group, entry.modified());
     }
 
     static PutKey put(Group group) {
-        return new PutKey(key(group.name()), new ValueWriter(VERSION).choice(group.role())
-                .texts(group.members().stream().map(UserName::value).toList()).instant(group.createdAt()).toValue())
-                .withoutPrevious();
+        boolean plain = group.secrets().isNone();
+        ValueWriter writer = new ValueWriter(plain ? VERSION : WITH_SECRETS).choice(group.role())
+                .texts(group.members().stream().map(UserName::value).toList()).instant(group.createdAt());
+        if (!plain) {
+            SecretsRecord.write(group.secrets(), writer);
+        }
+        return new PutKey(key(group.name()), writer.toValue()).withoutPrevious();
     }
 
     /** Returns the operation that adds a membership to the index. */

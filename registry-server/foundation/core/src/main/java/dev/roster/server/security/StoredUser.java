@@ -53,8 +53,8 @@ record StoredUser(User user, PasswordHash password, Revision created, Revision m
     }
 
     /** Returns the user as a caller authenticated by password. */
-    Caller caller(Rights rights, String address) {
-        return new Caller(user.name().value(), rights, Caller.Means.PASSWORD, address, null, user.secrets(),
+    Caller caller(RightsResolver.Held held, String address) {
+        return new Caller(user.name().value(), held.rights(), Caller.Means.PASSWORD, address, null, held.secrets(),
                 modified.value());
     }
 }

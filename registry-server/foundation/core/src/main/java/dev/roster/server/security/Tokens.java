@@ -159,12 +159,17 @@ public final class Tokens {
         throw ForbiddenException.ofPersonalToken();
     }
 
-    /** Denies granting a secrets right that the caller could not grant to itself. */
-    static void checkSecrets(Caller caller, SecretsRight secrets) {
-        boolean givesAny = caller.may(Role.ADMIN, AccessScope.EVERYWHERE) && caller.hasOwnLogin();
-        if (!caller.secrets().includes(secrets) && !givesAny) {
-            throw ForbiddenException.ofSecrets(
-                    secrets.everywhere() ? "all namespaces" : secrets.namespaces().size() + " namespaces");
+    /** A token passes on no more than it holds. With their own login, admins may give themselves any right. */
+    private static void checkSecrets(Caller caller, SecretsRight secrets) {
+        if (caller.secrets().includes(secrets)) {
+            return;
+        }
+        secrets.checkSize();
+        if (!caller.may(Role.ADMIN, AccessScope.EVERYWHERE) || !caller.hasOwnLogin()) {
+            throw ForbiddenException.ofSecrets(secrets.everywhere()
+                    ? "all namespaces"
+                    : "namespace " + secrets.namespaces().stream().filter(one -> !caller.readsSecrets(one)).findFirst()
+                            .orElseThrow());
         }
     }
 

@@ -149,6 +149,7 @@ public final class Users {
 
     private Change putHashed(Caller caller, UserName name, @Nullable Role role, @Nullable PasswordHash hash,
             @Nullable SecretsRight secrets, boolean keepTokens) {
+        Optional.ofNullable(secrets).ifPresent(SecretsRight::checkSize);
         boolean revokesAll = !keepTokens && !caller.name().equals(name.value());
         return OptimisticChange.byThePresent(store, view -> {
             Optional<StoredUser> present = StoredUser.find(view, name);
@@ -199,7 +200,7 @@ public final class Users {
                 rest.remove(name);
                 compares.add(Compare.modifiedAt(StoredGroup.key(group.name()), new Revision(group.revision())));
                 operations.add(StoredGroup.put(
-                        new Group(group.name(), group.role(), rest, group.createdAt(), group.revision())));
+                        new Group(group.name(), group.role(), group.secrets(), rest, group.createdAt(), group.revision())));
                 operations.add(StoredGroup.leave(name, group.name()));
             }
             operations.addAll(TokenTable.deletionsOf(view, name, TokenTable.MAX_PER_USER));

@@ -5,12 +5,14 @@ import static dev.roster.server.security.SecurityFixture.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.migration.Migrations;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.BackupReader.BackupHeader;
 import dev.roster.server.store.BackupWriter;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -22,9 +24,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
@@ -133,5 +137,20 @@ class StoredAccessTest {
         fixture.advance(Duration.ofDays(1));
         String next = applications.renew(fixture.show(secret(fixture, "application"))).secret();
         assertThat(fixture.show(next).name()).isEqualTo("shop:orders");
+    }
+
+    @Test
+    void aGroupHasFormat2OnlyWithARightToReadSecrets() {
+        SecurityFixture of = new SecurityFixture();
+        Groups groups = new Groups(of.store, of);
+        groups.put(ADMIN, TEAM, Role.READER, null);
+        KeyValue plain = of.store.view().find(StoredGroup.key(TEAM)).orElseThrow();
+        groups.put(ADMIN, TEAM, null, null, null, SecretsRight.of(Set.of(STOCK)));
+        KeyValue stored = of.store.view().find(StoredGroup.key(TEAM)).orElseThrow();
+
+        assertThat(HexFormat.of().formatHex(stored.value().toBytes())).isEqualTo("GOLDEN");
+        assertThat(StoredGroup.of(stored).group().secrets().namespaces()).containsExactly(STOCK);
+        assertThat(Migrations.hasNewFormat(stored.key(), stored.value())).isTrue();
+        assertThat(Migrations.hasNewFormat(plain.key(), plain.value())).isFalse();
     }
 }

@@ -29,6 +29,8 @@ public final class Migrations {
 
     /** New in this release. The registry writes instances in their new format only once it may write these. */
     private static final KeyRange REMEMBERED_OVERRIDES = KeyRange.prefix("registry-overrides/");
+    private static final KeyRange GROUPS = KeyRange.prefix("security/group/");
+
     private static final KeyRange FORECASTS = KeyRange.prefix("config/forecasts/");
 
     private Migrations() {}
@@ -38,9 +40,10 @@ public final class Migrations {
         return REMEMBERED_OVERRIDES.contains(key) || ALL.stream().anyMatch(migration -> migration.keys().contains(key));
     }
 
-    /** Also knows the records that keep their old format unless they have a new field: a policy's data query, a forecast's requirements. */
+    /** Also knows the records that keep their old format unless they have a new field: a policy's data query, a group's secrets, a forecast's requirements. */
     public static boolean hasNewFormat(Key key, Value value) {
         return hasNewFormat(key) || (ROLLOUT_POLICIES.contains(key) && new ValueReader(value, 3).version() == 3)
+                || (GROUPS.contains(key) && new ValueReader(value, 2).version() == 2)
                 || (FORECASTS.contains(key) && new ValueReader(value, 2).version() == 2);
     }
 

@@ -281,8 +281,9 @@ final class ConfigController {
         return new ItemKey(new NamespaceName(namespace), new ItemName(item));
     }
 
+    /** The response to a write ends up on screens and in the logs of pipelines, so it never has a secret in plain text. */
     private ResponseEntity<ConfigItem> answer(HttpStatus status, Caller caller, Release release) {
-        return shown.answer(status, release.entry().revision(), caller, release, null);
+        return shown.answer(status, release.entry().revision(), caller, release, SecretForm.MASKED);
     }
 
     private static ItemPage.@Nullable Position position(@Nullable Cursor cursor) {

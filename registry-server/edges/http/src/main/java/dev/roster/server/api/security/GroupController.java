@@ -59,7 +59,8 @@ final class GroupController {
     Group put(Caller caller, @PathVariable("group") String group, @RequestBody GroupRequest request,
             HttpServletResponse response) {
         dev.roster.server.security.Group changed = groups.put(caller, new UserName(group),
-                WireSecurity.role(request.role()), members(request.members()), request.revision());
+                WireSecurity.role(request.role()), members(request.members()), request.revision(),
+                WireSecurity.secrets(request.secrets(), request.secretNamespaces()));
         RevisionHeader.set(response, changed.revision());
         return group(changed);
     }
@@ -89,6 +90,7 @@ final class GroupController {
 
     private static Group group(dev.roster.server.security.Group group) {
         return new Group(group.name().value(), WireGrants.orNull(group.role()),
-                group.members().stream().map(UserName::value).toList(), group.createdAt(), group.revision());
+                group.members().stream().map(UserName::value).toList(), group.createdAt(), group.revision(),
+                group.secrets().everywhere(), WireSecurity.names(group.secrets()));
     }
 }

@@ -58,7 +58,7 @@ final class WireSecurity {
                 names(user.secrets()));
     }
 
-    private static List<String> names(SecretsRight right) {
+    static List<String> names(SecretsRight right) {
         return right.namespaces().stream().map(NamespaceName::value).toList();
     }
 
