@@ -6,6 +6,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ExpiryNotice;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.job.Job;
+import dev.roster.server.registry.CheckHeaders;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.EmptyServices;
 import dev.roster.server.registry.ExpiredCheckReports;
@@ -67,8 +68,8 @@ class RegistryConfiguration {
 
     @Bean
     ServiceCatalog serviceCatalog(Store store, InstantSource clock, SecureRandom random,
-            RegistryRules rules) {
-        return new ServiceCatalog(store, clock, random, rules);
+            RegistryRules rules, CheckHeaders headers) {
+        return new ServiceCatalog(store, clock, random, rules, headers);
     }
 
     @Bean
@@ -162,9 +163,9 @@ class RegistryConfiguration {
     }
 
     @Bean
-    CheckEvaluator checkKeeper(Store store, InstanceHealth health, RosterProperties properties, InstantSource clock,
+    CheckEvaluator checkKeeper(Store store, InstanceHealth health, CheckHeaders headers, RosterProperties properties, InstantSource clock,
             SecureRandom random, @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
-        return new CheckEvaluator(store, health, properties.cluster().member(), clock, System::nanoTime, random,
+        return new CheckEvaluator(store, health, headers, properties.cluster().member(), clock, System::nanoTime, random,
                 executor,
                 meters, properties.check().policy());
     }

@@ -13,6 +13,7 @@ import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
+import dev.roster.server.registry.CheckHeaders;
 import dev.roster.server.secretstore.RemoteKeyWrapping;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
@@ -21,6 +22,7 @@ import dev.roster.server.trust.KeyProblem;
 import dev.roster.server.trust.KeyProviders;
 import dev.roster.server.trust.MasterKeyCheck;
 import dev.roster.server.trust.MasterKeys;
+import dev.roster.server.trust.SealedCheckHeaders;
 import dev.roster.server.trust.SharedKeyWrapping;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -72,10 +74,15 @@ class SecretsConfiguration {
     }
 
     @Bean
+    CheckHeaders checkHeaders(Store store, SecretVault vault, Wrapping wrapping) {
+        return new CheckHeaders(store, wrapping.providers().isConfigured() ? new SealedCheckHeaders(store, vault) : null);
+    }
+
+    @Bean
     KeyRotation keyRotation(Store store, SecretVault vault, Wrapping wrapping, InstantSource clock) {
         return new KeyRotation(store, vault, wrapping.keys(),
                 List.of(new SealedVersions(), new SealedDrafts(), new SealedSources(), new SealedBindings(),
-                        new ReferenceValues.Records()),
+                        new ReferenceValues.Records(), new SealedCheckHeaders(store, vault)),
                 clock);
     }
 

@@ -102,6 +102,11 @@ public final class KeyProviders implements KeyWrapping, AutoCloseable {
     }
 
     @Override
+    public boolean isConfigured() {
+        return current.isConfigured();
+    }
+
+    @Override
     public void renew() {
         current.renew();
     }

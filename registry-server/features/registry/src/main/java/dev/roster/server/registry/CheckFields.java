@@ -21,6 +21,8 @@ final class CheckFields {
     private static final int HTTPS = 3;
     private static final int GRPC = 4;
     private static final int HTTP_REQUEST = 5;
+    /** As {@link #HTTP_REQUEST}, followed by the encrypted headers. It needs a finalized upgrade. */
+    private static final int HTTP_ENCRYPTED = 6;
 
     private static final int NO_TLS = 0;
     private static final int SYSTEM = 1;
@@ -36,8 +38,12 @@ final class CheckFields {
             case CheckMethod.Report report -> writer.octet(REPORT).duration(report.ttl());
             case CheckMethod.Tcp tcp -> write(port(writer.octet(TCP), tcp.port()), tcp.schedule());
             case CheckMethod.Http http -> {
-                tls(port(writer.octet(HTTP_REQUEST).text(http.path()), http.port()), http.tls());
+                String encrypted = http.encryptedHeaders();
+                tls(port(writer.octet(encrypted == null ? HTTP_REQUEST : HTTP_ENCRYPTED).text(http.path()), http.port()), http.tls());
                 request(write(writer, http.schedule()), http.request());
+                if (encrypted != null) {
+                    writer.text(encrypted);
+                }
             }
             case CheckMethod.Grpc grpc ->
                 write(port(tls(writer.octet(GRPC), grpc.tls()).text(grpc.service()), grpc.port()), grpc.schedule());
@@ -58,8 +64,9 @@ final class CheckFields {
             case TCP -> new CheckMethod.Tcp(port(reader), schedule(reader));
             case HTTP -> new CheckMethod.Http(reader.text("path"), port(reader), null, schedule(reader));
             case HTTPS -> https(tls(reader), reader);
-            case HTTP_REQUEST ->
-                new CheckMethod.Http(reader.text("path"), port(reader), tls(reader), schedule(reader), request(reader));
+            case HTTP_REQUEST, HTTP_ENCRYPTED ->
+                new CheckMethod.Http(reader.text("path"), port(reader), tls(reader), schedule(reader), request(reader),
+ kind == HTTP_ENCRYPTED ? reader.text("encryptedHeaders") : null);
             case GRPC -> grpc(tls(reader), reader);
             default -> throw reader.damaged("method", start, "is " + kind + ", which is no method of a check");
         };
@@ -77,12 +84,12 @@ final class CheckFields {
         return new CheckMethod.Grpc(reader.text("service"), port(reader), tls, schedule(reader));
     }
 
-    private static void request(ValueWriter writer, CheckRequest request) {
+    static void request(ValueWriter writer, CheckRequest request) {
         writer.text(request.method()).count(request.headers().size());
         request.headers().forEach((name, values) -> writer.text(name).texts(values));
     }
 
-    private static CheckRequest request(ValueReader reader) {
+    static CheckRequest request(ValueReader reader) {
         String method = reader.text("method");
         Map<String, List<String>> headers = new TreeMap<>();
         for (int left = reader.count("headers"); left > 0; left--) {

@@ -80,6 +80,7 @@ public final class ServiceCatalog {
     private final InstantSource clock;
     private final InstanceLeases leases;
     private final RegistryRules rules;
+    private final CheckHeaders headers;
     private final RegistrationLimits limits;
     private final Heartbeats heartbeats;
     private final InstanceUpdates updates;
@@ -98,6 +99,12 @@ public final class ServiceCatalog {
      * @param rules limits on registrations
      */
     public ServiceCatalog(Store store, InstantSource clock, RandomGenerator random, RegistryRules rules) {
+        this(store, clock, random, rules, new CheckHeaders(store, null));
+    }
+
+    /** Creates a catalog that encrypts the headers of checks. */
+    public ServiceCatalog(Store store, InstantSource clock, RandomGenerator random, RegistryRules rules, CheckHeaders headers) {
+        this.headers = headers;
         this.rules = rules;
         this.limits = new RegistrationLimits(rules, clock);
         this.store = store;
@@ -125,10 +132,10 @@ public final class ServiceCatalog {
     public Registered register(Caller caller, InstanceKey instance, Registration registration,
             @Nullable SharedLease shared) {
         caller.require(Role.APPLICATION, instance.service().place());
-        admit(registration);
-        Seen seen = look(store.view(), instance, registration);
+        Registration admitted = admit(instance, registration, null);
+        Seen seen = look(store.view(), instance, admitted);
         for (int attempt = 0; attempt < OptimisticChange.MAX_ATTEMPTS; attempt++) {
-            Attempt result = tryToRegister(instance, seen, registration, null, shared);
+            Attempt result = tryToRegister(instance, seen, admitted, null, shared);
             if (result.registered() != null) {
                 return result.registered();
             }
@@ -172,7 +179,7 @@ public final class ServiceCatalog {
         Key removed = displaced == null || displaced.equals(instance) ? null : RegistryKeys.of(displaced);
         return OptimisticChange.byTheReplica(store, (view, isPresent) -> {
             RegisteredInstance present = new RegistryView(view).findInstance(instance).orElse(null);
-            Registration registration = admit(merge.apply(present));
+            Registration registration = admit(instance, merge.apply(present), present);
             if (present != null && removed == null && registration.isPersistent()
                     && registration.equals(present.registration()) && !isStale.test(present)) {
                 return isPresent ? Optional.of(new Registered(present, true, false)) : Optional.empty();
@@ -206,7 +213,7 @@ public final class ServiceCatalog {
         FlapRules flapping = new RegistryView(Outcome.await(store.linearizableView())).flapRules(instance.service());
         return updates.update(instance, present -> {
             Registration before = present.registration();
-            Registration after = admit(change.apply(present));
+            Registration after = admit(instance, change.apply(present), present);
             if (!Objects.equals(before.ttl(), after.ttl())
                     || !before.endpoint().host().equals(after.endpoint().host())) {
                 throw new IllegalStateException("another host or time to live needs a new registration");
@@ -220,10 +227,15 @@ public final class ServiceCatalog {
         return new DeferredUpdates(store, clock);
     }
 
-    /** Rejects a registration unless the rules allow it. */
-    private Registration admit(Registration registration) {
+    /** Returns whether an instance is registered like this, however its headers are stored. */
+    public boolean isRegisteredAs(RegisteredInstance present, Registration registration) {
+        return headers.reuse(registration, present).equals(present.registration());
+    }
+
+    /** Returns a registration as it is stored, or rejects it unless the rules allow it. */
+    private Registration admit(InstanceKey instance, Registration registration, @Nullable RegisteredInstance present) {
         rules.check(registration);
-        return registration;
+        return headers.encrypt(instance.service().namespace(), registration, present);
     }
 
     /** Reads the current state, and rejects a new instance that would exceed a limit. */

@@ -189,6 +189,17 @@ class InstanceRecordTest {
                 .hasMessageContaining("host");
     }
 
+    @Test
+    void keepsTheFormOfEncryptedHeaders() {
+        RegisteredInstance instance = instance(PLAIN.withChecks(List.of(new Check(new CheckId("web"),
+                new CheckMethod.Http("/health", null, null, SCHEDULE, CheckRequest.PLAIN, "cipher text"),
+                CheckStatus.CRITICAL, null))), TIME, LATER);
+        String golden = "GOLDEN";
+
+        assertThat(HexFormat.of().formatHex(InstanceRecord.write(instance).toBytes())).isEqualTo(golden);
+        assertThat(InstanceRecord.read(stored(HexFormat.of().parseHex(golden)))).isEqualTo(instance);
+    }
+
     private static RegisteredInstance instance(Registration registration, Instant registeredAt, Instant statusSince) {
         List<CheckState> checks = registration.checks().stream()
                 .map(check -> new CheckState(check, CheckStatus.WARNING, "half full", LATER)).toList();

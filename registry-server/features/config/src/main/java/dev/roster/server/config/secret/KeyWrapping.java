@@ -48,6 +48,11 @@ public interface KeyWrapping {
      */
     default void renew() {}
 
+    /** Returns false if there is no master key at all, as opposed to one that is unavailable for a while. */
+    default boolean isConfigured() {
+        return true;
+    }
+
     /** Returns a wrapping without a master key, whose operations fail with the given reason. */
     static KeyWrapping unavailable(String reason) {
         return new NoKeyWrapping(reason);

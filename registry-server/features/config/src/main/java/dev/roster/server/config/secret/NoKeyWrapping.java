@@ -17,6 +17,11 @@ record NoKeyWrapping(String reason) implements KeyWrapping {
         throw refused();
     }
 
+    @Override
+    public boolean isConfigured() {
+        return false;
+    }
+
     private MasterKeyUnavailableException refused() {
         return new MasterKeyUnavailableException(reason, null);
     }

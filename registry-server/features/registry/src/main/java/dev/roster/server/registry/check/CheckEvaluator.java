@@ -1,5 +1,6 @@
 package dev.roster.server.registry.check;
 
+import dev.roster.server.registry.CheckHeaders;
 import dev.roster.server.registry.CheckState;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.RegisteredInstance;
@@ -72,13 +73,13 @@ public final class CheckEvaluator implements AutoCloseable {
      * @param meters receives the number of assigned instances and the outcomes
      * @param policy restrictions on active checks
      */
-    public CheckEvaluator(Store store, InstanceHealth health, String self, InstantSource clock, LongSupplier nanoTime,
+    public CheckEvaluator(Store store, InstanceHealth health, CheckHeaders headers, String self, InstantSource clock, LongSupplier nanoTime,
             RandomGenerator random, Executor executor, MeterRegistry meters, CallPolicy policy) {
-        this(store, health, self, clock, nanoTime, random, executor, meters,
+        this(store, health, headers, self, clock, nanoTime, random, executor, meters,
                 new Probe(policy, InetAddress::getAllByName, nanoTime));
     }
 
-    CheckEvaluator(Store store, InstanceHealth health, String self, InstantSource clock, LongSupplier nanoTime,
+    CheckEvaluator(Store store, InstanceHealth health, CheckHeaders headers, String self, InstantSource clock, LongSupplier nanoTime,
             RandomGenerator random, Executor executor, MeterRegistry meters, Prober.Caller caller) {
         this.health = health;
         this.self = self;
@@ -88,7 +89,7 @@ public final class CheckEvaluator implements AutoCloseable {
         this.runners = new Runners(store, self, random);
         this.instances = new CheckedInstances(store);
         this.caller = caller;
-        this.prober = new Prober(health, caller, nanoTime, random, executor, meters);
+        this.prober = new Prober(health, headers, caller, nanoTime, random, executor, meters);
         this.expired = Counter.builder("roster.registry.checks.expired")
                 .description("Self-reported checks that timed out").register(meters);
         this.removed = Counter.builder("roster.registry.checks.removed")

@@ -2,6 +2,7 @@ package dev.roster.server.registry.check;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.platform.FairLimit;
+import dev.roster.server.registry.CheckHeaders;
 import dev.roster.server.registry.CheckState;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.RegisteredInstance;
@@ -19,7 +20,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -41,6 +44,8 @@ final class Prober {
     private static final Logger log = LoggerFactory.getLogger(Prober.class);
 
     private final InstanceHealth health;
+    private final CheckHeaders headers;
+    private final AtomicBoolean encrypting = new AtomicBoolean();
     private final Caller caller;
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
@@ -52,9 +57,10 @@ final class Prober {
     private final Counter made;
     private Map<Subject, Series> running = new HashMap<>();
 
-    Prober(InstanceHealth health, Caller caller, LongSupplier nanoTime, RandomGenerator random, Executor executor,
+    Prober(InstanceHealth health, CheckHeaders headers, Caller caller, LongSupplier nanoTime, RandomGenerator random, Executor executor,
             MeterRegistry meters) {
         this.health = health;
+        this.headers = headers;
         this.caller = caller;
         this.nanoTime = nanoTime;
         this.random = random;
@@ -119,6 +125,36 @@ final class Prober {
             }
         }
         running = next;
+        encrypt(own.stream().filter(instance -> headers.canEncrypt(instance.registration())).toList());
+    }
+
+    /** Encrypts the headers that an earlier release stored or a restore brought back. */
+    private void encrypt(List<RegisteredInstance> plain) {
+        if (plain.isEmpty() || !encrypting.compareAndSet(false, true)) {
+            return;
+        }
+        executor.execute(() -> {
+            try {
+                plain.forEach(instance -> headers.encryptStored(instance.key()));
+            } catch (RuntimeException e) {
+                log.debug("Could not encrypt the headers of a check, retrying", e);
+            } finally {
+                encrypting.set(false);
+            }
+        });
+    }
+
+    /** Returns nothing while the key is unavailable. That says nothing about the instance, so its check keeps its status. */
+    private Optional<CheckMethod.Call> decrypt(Subject subject, CheckMethod.Call method) {
+        try {
+            return Optional.of(method instanceof CheckMethod.Http http
+                    ? headers.decrypt(subject.instance().service().namespace(), http)
+                    : method);
+        } catch (RuntimeException e) {
+            log.warn("Check {} of {} is skipped, because its headers cannot be decrypted: {}", subject.check().id(),
+                    subject.instance(), e.getMessage());
+            return Optional.empty();
+        }
     }
 
     private void look(RegisteredInstance instance, CheckState state, CheckMethod.Call method,
@@ -137,9 +173,10 @@ final class Prober {
         count(service, 1);
         executor.execute(() -> {
             try {
-                made.increment();
-                take(subject, state, method.schedule(), series,
-                        caller.call(instance.registration().endpoint(), method));
+                decrypt(subject, method).ifPresent(call -> {
+                    made.increment();
+                    take(subject, state, method.schedule(), series, caller.call(instance.registration().endpoint(), call));
+                });
             } finally {
                 series.end();
                 count(service, -1);

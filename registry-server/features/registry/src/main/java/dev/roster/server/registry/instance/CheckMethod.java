@@ -66,9 +66,10 @@ public sealed interface CheckMethod {
      * @param tls TLS settings, null without TLS
      * @param schedule interval, timeout and thresholds
      * @param request method and headers
+     * @param encryptedHeaders the headers as they are stored; the request has none then
      */
     record Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule,
-            CheckRequest request) implements Call {
+            CheckRequest request, @Nullable String encryptedHeaders) implements Call {
 
         /** Limit (Service discovery): Characters of an HTTP check's path. */
         public static final int MAX_PATH_CHARACTERS = 512;
@@ -83,9 +84,19 @@ public sealed interface CheckMethod {
             checkPort("checks.http.port", port);
         }
 
+        /** Creates a check whose headers are not encrypted yet. */
+        public Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule, CheckRequest request) {
+            this(path, port, tls, schedule, request, null);
+        }
+
         /** Creates a check that sends a plain GET. */
         public Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule) {
             this(path, port, tls, schedule, CheckRequest.PLAIN);
+        }
+
+        /** Returns a copy with another form of its headers. */
+        public Http with(CheckRequest other, @Nullable String encrypted) {
+            return new Http(path, port, tls, schedule, other, encrypted);
         }
     }
 

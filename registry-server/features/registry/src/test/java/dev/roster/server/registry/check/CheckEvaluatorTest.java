@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.registry.CheckHeaders;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
@@ -318,7 +319,7 @@ class CheckEvaluatorTest {
     }
 
     private CheckEvaluator keeper(String member, Store store, SimpleMeterRegistry registry) {
-        return new CheckEvaluator(store, new InstanceHealth(store, local.clock, new Random(member.hashCode())), member,
+        return new CheckEvaluator(store, new InstanceHealth(store, local.clock, new Random(member.hashCode())), new CheckHeaders(store, null), member,
                 local.clock, () -> local.clock.instant().toEpochMilli() * 1_000_000, new Random(member.hashCode() + 1),
                 Runnable::run, registry, new CallPolicy(new AddressPolicy(List.of(), List.of()), false));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.registry.CheckHeaders;
 import dev.roster.server.registry.CheckState;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.RegisteredInstance;
@@ -46,7 +47,7 @@ class ProberTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private CheckStatus next = CheckStatus.PASSING;
     private String said = "said";
-    private final Prober prober = new Prober(new InstanceHealth(local.store, local.clock, new Random(2)), (_, _) -> {
+    private final Prober prober = new Prober(new InstanceHealth(local.store, local.clock, new Random(2)), new CheckHeaders(local.store, null), (_, _) -> {
         made.incrementAndGet();
         return new Result(next, said);
     }, this::nanos, new Random(3), calls::add, meters);
@@ -143,7 +144,7 @@ class ProberTest {
         register("i1", 1, 1);
         step(10);
         long revision = local.revision();
-        Prober other = new Prober(new InstanceHealth(local.store, local.clock, new Random(4)),
+        Prober other = new Prober(new InstanceHealth(local.store, local.clock, new Random(4)), new CheckHeaders(local.store, null),
                 (_, _) -> new Result(next, said), this::nanos, new Random(5), Runnable::run, meters);
 
         for (int i = 0; i < 30; i++) {

@@ -86,8 +86,8 @@ public final class DefinitionFolder {
                 : defined.withNodeResults(
                         NodeCheckInstances.results(registrar, ForeignNames.host(defined.declared().host())));
         InstanceKey key = service.key(registrar.namespace());
-        boolean unchanged = seen.findInstance(key).flatMap(DeclaredService::of)
-                .filter(before -> service.after(before, true).registration().equals(before.registration())).isPresent();
+        boolean unchanged = seen.findInstance(key).flatMap(present -> DeclaredService.of(present)
+                .filter(before -> registrar.isRegisteredAs(present, service.after(before, true)))).isPresent();
         if (unchanged) {
             return;
         }

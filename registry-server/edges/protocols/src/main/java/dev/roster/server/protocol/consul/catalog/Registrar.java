@@ -38,6 +38,10 @@ final class Registrar {
         return namespace;
     }
 
+    boolean isRegisteredAs(RegisteredInstance present, DeclaredService service) {
+        return catalog.isRegisteredAs(present, service.registration());
+    }
+
     /** Returns the local snapshot. */
     RegistrySnapshot current(Caller caller) {
         return RegistryIndex.await(index.current(caller));
