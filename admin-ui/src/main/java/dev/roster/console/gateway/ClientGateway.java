@@ -50,7 +50,8 @@ final class ClientGateway implements Gateway, DisposableBean {
             var security = client().as(() -> credentials).security();
             Identity held = security.identity();
             return security.issueToken(
-                    new TokenRequest(SessionToken.DESCRIPTION, null, ttl, held.secrets(), held.secretNamespaces(), null));
+                    new TokenRequest(SessionToken.DESCRIPTION, null, ttl, held.secrets(), held.secretNamespaces(),
+                            null));
         });
     }
 

@@ -16,7 +16,8 @@ public final class PublishedRules {
     public static RoutingRules of(String ns, String service, Api api) {
         try {
             ConfigItem item = api.ask(
-                    ApiCall.get("/namespaces/{namespace}/configs/{item}", ns, RoutingRules.itemName(service)).query("secrets", "masked"),
+                    ApiCall.get("/namespaces/{namespace}/configs/{item}", ns, RoutingRules.itemName(service))
+                            .query("secrets", "masked"),
                     ConfigItem.class);
             return RoutingDocument.of(item.format(), item.content()).map(RoutingDocument::rules)
                     .orElse(RoutingRules.NONE);

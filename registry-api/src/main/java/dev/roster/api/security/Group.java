@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param secrets whether its members may read the configuration secrets of all namespaces
  * @param secretNamespaces of which namespaces they may read them otherwise
  */
-public record Group(String name, @Nullable Role role, List<String> members, Instant createdAt, long revision, boolean secrets, List<String> secretNamespaces) {
+public record Group(String name, @Nullable Role role, List<String> members, Instant createdAt, long revision,
+        boolean secrets, List<String> secretNamespaces) {
     public Group {
         members = List.copyOf(members);
         secretNamespaces = secretNamespaces == null ? List.of() : List.copyOf(secretNamespaces);

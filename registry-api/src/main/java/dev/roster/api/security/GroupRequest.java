@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *     namespaces are null, the current right is kept, which is none for a new group
  * @param secretNamespaces of which namespaces they may read them, if not of all
  */
-public record GroupRequest(@Nullable Role role, @Nullable List<String> members, @Nullable Long revision, @Nullable Boolean secrets, @Nullable List<String> secretNamespaces) {
+public record GroupRequest(@Nullable Role role, @Nullable List<String> members, @Nullable Long revision,
+        @Nullable Boolean secrets, @Nullable List<String> secretNamespaces) {
 
     /** Creates a request that leaves the right to read secrets unchanged. */
     public GroupRequest(@Nullable Role role, @Nullable List<String> members, @Nullable Long revision) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param secrets whether the caller may read the configuration secrets of all namespaces
  * @param secretNamespaces of which namespaces the caller may read them otherwise
  */
-public record Identity(String name, Role role, @Nullable Role everywhere, List<NamespaceGrants> grants, boolean secrets, List<String> secretNamespaces) {
+public record Identity(String name, Role role, @Nullable Role everywhere, List<NamespaceGrants> grants, boolean secrets,
+        List<String> secretNamespaces) {
     public Identity {
         grants = grants == null ? List.of() : List.copyOf(grants);
         secretNamespaces = secretNamespaces == null ? List.of() : List.copyOf(secretNamespaces);

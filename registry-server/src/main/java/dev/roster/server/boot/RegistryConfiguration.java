@@ -163,9 +163,11 @@ class RegistryConfiguration {
     }
 
     @Bean
-    CheckEvaluator checkKeeper(Store store, InstanceHealth health, CheckHeaders headers, RosterProperties properties, InstantSource clock,
+    CheckEvaluator checkKeeper(Store store, InstanceHealth health, CheckHeaders headers, RosterProperties properties,
+            InstantSource clock,
             SecureRandom random, @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
-        return new CheckEvaluator(store, health, headers, properties.cluster().member(), clock, System::nanoTime, random,
+        return new CheckEvaluator(store, health, headers, properties.cluster().member(), clock, System::nanoTime,
+                random,
                 executor,
                 meters, properties.check().policy());
     }

@@ -75,7 +75,8 @@ class SecretsConfiguration {
 
     @Bean
     CheckHeaders checkHeaders(Store store, SecretVault vault, Wrapping wrapping) {
-        return new CheckHeaders(store, wrapping.providers().isConfigured() ? new SealedCheckHeaders(store, vault) : null);
+        return new CheckHeaders(store,
+                wrapping.providers().isConfigured() ? new SealedCheckHeaders(store, vault) : null);
     }
 
     @Bean

@@ -6,7 +6,6 @@ import dev.roster.server.config.secret.SealedRecords;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.registry.CheckHeaders;
-import dev.roster.server.registry.RegistryKeys;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
@@ -29,7 +28,7 @@ public record SealedCheckHeaders(Store store, SecretVault vault) implements Chec
 
     @Override
     public KeyRange range(NamespaceName namespace) {
-        return RegistryKeys.all(namespace);
+        return CheckHeaders.records(namespace);
     }
 
     @Override
@@ -37,7 +36,7 @@ public record SealedCheckHeaders(Store store, SecretVault vault) implements Chec
         List<String> checks = CheckHeaders.encryptedIn(stored);
         return checks.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Sealed(place(RegistryKeys.service(stored.key()).namespace()), DocumentFormat.TEXT,
+                : Optional.of(new Sealed(place(CheckHeaders.namespaceOf(stored)), DocumentFormat.TEXT,
                         String.join("\n", checks), text -> CheckHeaders.rewrite(stored, text.lines().toList())));
     }
 

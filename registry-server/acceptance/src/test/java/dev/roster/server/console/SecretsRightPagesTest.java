@@ -46,7 +46,7 @@ class SecretsRightPagesTest extends ChangesTest {
         assertThat(browser.page().select("#members").val()).isEqualTo(member);
 
         push("Change secret access", Map.of("secrets", "SOME", "namespaces", namespace));
-        push("Change group", Map.of("role", "READER"));
+        push("Save group", Map.of("role", "READER"));
         assertThat(browser.page().select("#namespaces").val()).isEqualTo(namespace);
 
         browser = newBrowser().signIn(member);

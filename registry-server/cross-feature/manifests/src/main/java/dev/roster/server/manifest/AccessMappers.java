@@ -97,12 +97,14 @@ final class AccessMappers {
 
         @Override
         public Optional<String> accessTo(Set<String> namespaces, Caller caller, ObjectId id) {
-            Predicate<Group> readsSecrets = group -> namespaces.stream().map(NamespaceName::new).anyMatch(group.secrets()::includes);
+            Predicate<Group> readsSecrets = group -> namespaces.stream().map(NamespaceName::new)
+                    .anyMatch(group.secrets()::includes);
             return groups.find(caller, new UserName(id.name()))
                     .filter(one -> one.group().role() != Role.NONE || readsSecrets.test(one.group())
                             || one.granted().stream().anyMatch(grant -> namespaces.contains(grant.namespace().value())))
                     .map(one -> (one.group().role() == Role.NONE ? "its grants" : everywhere(one.group().role()))
-                            + (readsSecrets.test(one.group()) ? " and reading secrets" : "") + " for the members " + one.group().members().stream().map(UserName::value).toList());
+                            + (readsSecrets.test(one.group()) ? " and reading secrets" : "") + " for the members "
+                            + one.group().members().stream().map(UserName::value).toList());
         }
 
         private static Object form(Role role, SortedSet<UserName> members) {

@@ -39,7 +39,8 @@ final class CheckFields {
             case CheckMethod.Tcp tcp -> write(port(writer.octet(TCP), tcp.port()), tcp.schedule());
             case CheckMethod.Http http -> {
                 String encrypted = http.encryptedHeaders();
-                tls(port(writer.octet(encrypted == null ? HTTP_REQUEST : HTTP_ENCRYPTED).text(http.path()), http.port()), http.tls());
+                tls(port(writer.octet(encrypted == null ? HTTP_REQUEST : HTTP_ENCRYPTED).text(http.path()),
+                        http.port()), http.tls());
                 request(write(writer, http.schedule()), http.request());
                 if (encrypted != null) {
                     writer.text(encrypted);
@@ -66,7 +67,7 @@ final class CheckFields {
             case HTTPS -> https(tls(reader), reader);
             case HTTP_REQUEST, HTTP_ENCRYPTED ->
                 new CheckMethod.Http(reader.text("path"), port(reader), tls(reader), schedule(reader), request(reader),
- kind == HTTP_ENCRYPTED ? reader.text("encryptedHeaders") : null);
+                        kind == HTTP_ENCRYPTED ? reader.text("encryptedHeaders") : null);
             case GRPC -> grpc(tls(reader), reader);
             default -> throw reader.damaged("method", start, "is " + kind + ", which is no method of a check");
         };

@@ -6,6 +6,7 @@ import dev.roster.server.registry.instance.CheckMethod;
 import dev.roster.server.registry.instance.CheckMethod.Http;
 import dev.roster.server.registry.instance.CheckRequest;
 import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Value;
@@ -94,7 +95,17 @@ public final class CheckHeaders {
         return check.with(CheckFields.request(new ValueReader(cipher.decrypt(namespace, encrypted), VERSION)), null);
     }
 
-    /** Returns the encrypted headers of each check in a record of the registry, for key rotation. */
+    /** Returns where a namespace has records with encrypted headers, for key rotation. */
+    public static KeyRange records(NamespaceName namespace) {
+        return RegistryKeys.all(namespace);
+    }
+
+    /** Returns the namespace of one of the {@link #records}. */
+    public static NamespaceName namespaceOf(KeyValue stored) {
+        return RegistryKeys.service(stored.key()).namespace();
+    }
+
+    /** Returns the encrypted headers of each check in one of the {@link #records}. */
     public static List<String> encryptedIn(KeyValue stored) {
         return RegistryKeys.isDefinition(stored.key())
                 ? List.of()

@@ -103,7 +103,8 @@ public final class ServiceCatalog {
     }
 
     /** Creates a catalog that encrypts the headers of checks. */
-    public ServiceCatalog(Store store, InstantSource clock, RandomGenerator random, RegistryRules rules, CheckHeaders headers) {
+    public ServiceCatalog(Store store, InstantSource clock, RandomGenerator random, RegistryRules rules,
+            CheckHeaders headers) {
         this.headers = headers;
         this.rules = rules;
         this.limits = new RegistrationLimits(rules, clock);

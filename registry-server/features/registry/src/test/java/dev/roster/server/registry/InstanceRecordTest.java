@@ -194,7 +194,12 @@ class InstanceRecordTest {
         RegisteredInstance instance = instance(PLAIN.withChecks(List.of(new Check(new CheckId("web"),
                 new CheckMethod.Http("/health", null, null, SCHEDULE, CheckRequest.PLAIN, "cipher text"),
                 CheckStatus.CRITICAL, null))), TIME, LATER);
-        String golden = "GOLDEN";
+        String golden = "040831302e302e302e37a07e0100010280cab5ee0102555001067a6f6e652d610000003ff00000000000"
+                + "00020161013101620132010377656206072f6865616c7468000014000280cab5ee01020603474554000b"
+                + "636970686572207465787408435249544943414c00075741524e494e470968616c662066756c6cf8bbef"
+                + "970d0100010108445241494e494e47013fd0000000000000010161013904736c6f7703616e6ef8bbef97"
+                + "0d01010831302e302e302e37046469736b03626f6280bbef970d0180bbef970d01f8bbef970d0180bbef"
+                + "970d010102fabbef970d01f8bbef970d01";
 
         assertThat(HexFormat.of().formatHex(InstanceRecord.write(instance).toBytes())).isEqualTo(golden);
         assertThat(InstanceRecord.read(stored(HexFormat.of().parseHex(golden)))).isEqualTo(instance);

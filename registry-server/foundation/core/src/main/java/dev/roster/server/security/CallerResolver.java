@@ -57,12 +57,14 @@ public final class CallerResolver {
             ApplicationName application = found.token().scope().application();
             Person person = found.token().scope().person();
             if (person != null) {
-                return Optional.of(caller(found.token(), person.callerName(), resolver.of(view, person.groups()), address));
+                return Optional
+                        .of(caller(found.token(), person.callerName(), resolver.of(view, person.groups()), address));
             }
             return application == null
                     ? view.find(StoredUser.key(new UserName(found.token().user()))).map(users::decode)
                             .filter(user -> found.created().isAfter(user.created()))
-                            .map(user -> caller(found.token(), found.token().user(), resolver.of(view, user.user()), address))
+                            .map(user -> caller(found.token(), found.token().user(), resolver.of(view, user.user()),
+                                    address))
                     : view.find(StoredApplication.key(application)).map(applications::decode)
                             .filter(known -> found.created().isAfter(known.created()))
                             .map(known -> new Caller(application.toString(), resolver.of(view, known.application()),
@@ -84,7 +86,8 @@ public final class CallerResolver {
         return switch (voucher) {
             case Person person -> {
                 Held held = resolver.of(view, person.groups());
-                yield Optional.of(new Caller(person.callerName(), held.rights(), means, address, null, held.secrets(), 0, person));
+                yield Optional.of(new Caller(person.callerName(), held.rights(), means, address, null, held.secrets(),
+                        0, person));
             }
             case ExternalIdentity.Workload workload -> StoredApplication.find(view, workload.application())
                     .map(known -> new Caller(workload.application().toString(),

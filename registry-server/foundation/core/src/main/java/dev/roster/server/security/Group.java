@@ -15,7 +15,8 @@ import java.util.TreeSet;
  * @param createdAt when it was created, by the receiving member's clock
  * @param revision store revision of its last change
  */
-public record Group(UserName name, Role role, SecretsRight secrets, SortedSet<UserName> members, Instant createdAt, long revision) {
+public record Group(UserName name, Role role, SecretsRight secrets, SortedSet<UserName> members, Instant createdAt,
+        long revision) {
     public Group {
         members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
     }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * The right to read configuration secrets, in all namespaces or in named ones. No role includes it.
  *
  * @param everywhere all namespaces, including future ones
- * @param namespaces at most {@value #MAX_NAMESPACES}; empty if {@code everywhere} is set
+ * @param namespaces their names; empty if {@code everywhere} is set
  */
 public record SecretsRight(boolean everywhere, SortedSet<NamespaceName> namespaces) {
 

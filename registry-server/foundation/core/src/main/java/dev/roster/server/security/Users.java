@@ -200,7 +200,8 @@ public final class Users {
                 rest.remove(name);
                 compares.add(Compare.modifiedAt(StoredGroup.key(group.name()), new Revision(group.revision())));
                 operations.add(StoredGroup.put(
-                        new Group(group.name(), group.role(), group.secrets(), rest, group.createdAt(), group.revision())));
+                        new Group(group.name(), group.role(), group.secrets(), rest, group.createdAt(),
+                                group.revision())));
                 operations.add(StoredGroup.leave(name, group.name()));
             }
             operations.addAll(TokenTable.deletionsOf(view, name, TokenTable.MAX_PER_USER));

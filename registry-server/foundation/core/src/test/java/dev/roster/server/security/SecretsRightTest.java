@@ -51,6 +51,15 @@ class SecretsRightTest {
                 InvalidArgumentException.class, e -> assertThat(e.field()).isEqualTo("secretNamespaces"));
         Set<NamespaceName> many = IntStream.rangeClosed(0, SecretsRight.MAX_NAMESPACES)
                 .mapToObj(i -> new NamespaceName("n" + i)).collect(Collectors.toSet());
-        assertThatThrownBy(() -> SecretsRight.of(many)).isInstanceOf(InvalidArgumentException.class);
+        SecurityFixture fixture = new SecurityFixture();
+        Caller admin = SecurityFixture.ADMIN;
+        UserName name = new UserName("eve");
+        SecretsRight right = SecretsRight.of(many);
+        assertThatThrownBy(() -> fixture.users.put(admin, name, Role.NONE, SecurityFixture.PASSWORD, right))
+                .isInstanceOf(InvalidArgumentException.class);
+        assertThatThrownBy(() -> new Groups(fixture.store, fixture).put(admin, name, null, null, null, right))
+                .isInstanceOf(InvalidArgumentException.class);
+        assertThatThrownBy(() -> fixture.tokens.issue(admin, "many", null, null, right))
+                .isInstanceOf(InvalidArgumentException.class);
     }
 }

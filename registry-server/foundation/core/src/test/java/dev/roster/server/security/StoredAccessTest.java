@@ -148,7 +148,8 @@ class StoredAccessTest {
         groups.put(ADMIN, TEAM, null, null, null, SecretsRight.of(Set.of(STOCK)));
         KeyValue stored = of.store.view().find(StoredGroup.key(TEAM)).orElseThrow();
 
-        assertThat(HexFormat.of().formatHex(stored.value().toBytes())).isEqualTo("GOLDEN");
+        assertThat(HexFormat.of().formatHex(stored.value().toBytes()))
+                .isEqualTo("020652454144455200c0ae8bb00d0000010573746f636b");
         assertThat(StoredGroup.of(stored).group().secrets().namespaces()).containsExactly(STOCK);
         assertThat(Migrations.hasNewFormat(stored.key(), stored.value())).isTrue();
         assertThat(Migrations.hasNewFormat(plain.key(), plain.value())).isFalse();

@@ -4,46 +4,81 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.boot.RosterServer;
+import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.registry.CheckHeaders;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.instance.Check;
 import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
 import dev.roster.server.store.Store;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.context.TestPropertySource;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** The headers of an HTTP check reach the service, and no file. */
-@TestPropertySource(properties = "roster.check.allowed-addresses=127.0.0.0/8")
-class CheckHeadersTest extends CatalogServerTest {
-    private static final Caller CALLER = caller("admin", "127.0.0.1");
+class CheckHeadersTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Caller ADMIN = new Caller("admin", Role.ADMIN, Caller.Means.NONE, "127.0.0.1", null);
+
+    @AutoClose
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @TempDir
+    private static Path directory;
+    /** A server of its own, because the shared one calls no check on loopback. */
+    private static ConfigurableApplicationContext server;
 
     private final Queue<String> received = new ConcurrentLinkedQueue<>();
-    private final String credential = "Bearer planted-" + name;
-
-    @Autowired
-    private Store store;
-    @Autowired
-    private CheckHeaders headers;
+    private final String name = "orders-" + UUID.randomUUID();
+    private final String credential = "Bearer planted-" + UUID.randomUUID();
     private HttpServer service;
+
+    @BeforeAll
+    static void start() {
+        server = RosterServer.builder().run("--server.port=0", "--roster.data-dir=" + directory,
+                "--roster.security.enabled=false", "--roster.protocol.enabled=consul",
+                "--roster.protocol.consul.port=0",
+                "--roster.check.allowed-addresses=127.0.0.1");
+        await().atMost(PATIENCE).until(() -> api("GET", "/actuator/health/readiness").statusCode() == 200);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
 
     @BeforeEach
     void startTheService() throws IOException {
@@ -66,9 +101,10 @@ class CheckHeadersTest extends CatalogServerTest {
         awaitCallWith(credential);
 
         assertThat(backup()).contains(name).doesNotContain(credential);
-        try (Stream<Path> files = Files.walk(dataDirectory())) {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).contains(credential)).as("%s", file).isFalse();
+                assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).contains(credential)).as("%s", file)
+                        .isFalse();
             }
         }
     }
@@ -93,10 +129,11 @@ class CheckHeadersTest extends CatalogServerTest {
 
         for (int rotation = 0; rotation < 2; rotation++) {
             List<Check> before = instance().registration().checks();
-            api("POST", "namespaces/default/secret-keys/rotation", "");
-            await().atMost(PATIENCE).until(() -> api("GET", "namespaces/default/secret-keys", "").path("rotation").has("finishedAt"));
+            api("POST", "/api/v1/namespaces/default/secret-keys/rotation");
+            await().atMost(PATIENCE)
+                    .until(() -> api("GET", "/api/v1/namespaces/default/secret-keys").body().contains("finishedAt"));
             assertThat(instance().registration().checks()).doesNotContainAnyElementsOf(before);
-            assertThat(each("health/checks/$", "/Status")).containsExactly("passing", "passing");
+            assertThat(passes()).isTrue();
         }
         awaitCallWith(credential);
     }
@@ -106,12 +143,15 @@ class CheckHeadersTest extends CatalogServerTest {
         registerWith(credential);
         RegisteredInstance present = instance();
         Registration plain = present.registration().withChecks(present.registration().checks().stream()
-                .map(check -> new Check(check.id(), headers.decrypt(NAMESPACE, (CheckMethod.Http) check.method()),
+                .map(check -> new Check(check.id(),
+                        server.getBean(CheckHeaders.class).decrypt(NamespaceName.DEFAULT,
+                                (CheckMethod.Http) check.method()),
                         check.initial(), check.deregisterAfter()))
                 .toList());
 
-        var stored = AuditContext.outside(() -> new ServiceCatalog(store, InstantSource.system(), new Random())
-                .register(CALLER, present.key(), plain));
+        var stored = AuditContext
+                .outside(() -> new ServiceCatalog(server.getBean(Store.class), InstantSource.system(), new Random())
+                        .register(ADMIN, present.key(), plain));
 
         assertThat(stored.instance().registration()).isEqualTo(plain);
         await().atMost(PATIENCE).until(() -> !backup().contains(credential));
@@ -120,22 +160,41 @@ class CheckHeadersTest extends CatalogServerTest {
 
     private void registerWith(String authorization) {
         int port = service.getAddress().getPort();
-        String check = "{'HTTP':'http://127.0.0.1:%d/','Interval':'1s','Header':{'Authorization':['%s']}}".formatted(port, authorization);
-        register("'Name':'$','Address':'127.0.0.1','Port':%d,'Checks':[%s,%s]".formatted(port, check, check));
+        String check = "{'HTTP':'http://127.0.0.1:%d/','Interval':'1s','Header':{'Authorization':['%s']}}"
+                .formatted(port, authorization);
+        String body = "{'Name':'%s','Address':'127.0.0.1','Port':%d,'Checks':[%s,%s]}".formatted(name, port, check,
+                check);
+        int consul = server.getBean(Ports.class).url(Protocol.CONSUL).orElseThrow().getPort();
+        assertThat(send(consul, "PUT", "/v1/agent/service/register", body.replace('\'', '"')).statusCode())
+                .isEqualTo(200);
     }
 
     private void awaitCallWith(String authorization) {
         received.clear();
         await().atMost(PATIENCE).until(() -> received.contains(authorization)
-                && each("health/checks/$", "/Status").equals(List.of("passing", "passing")));
+                && passes());
+    }
+
+    private boolean passes() {
+        return instance().checks().stream().allMatch(check -> check.status() == CheckStatus.PASSING);
     }
 
     private RegisteredInstance instance() {
-        return Registrar.all(snapshot(CALLER)).filter(one -> one.key().service().name().value().equals(name)).findAny()
-                .orElseThrow();
+        return server.getBean(ServiceCatalog.class)
+                .getService(ADMIN, new ServiceKey(NamespaceName.DEFAULT, new ServiceName(name))).instances().getFirst();
     }
 
-    private String backup() {
-        return send(asAdmin("/api/v1/cluster/backup")).body();
+    private static String backup() {
+        return api("GET", "/api/v1/cluster/backup").body();
+    }
+
+    private static HttpResponse<String> api(String method, String path) {
+        return send(server.getEnvironment().getRequiredProperty("local.server.port", Integer.class), method, path, "");
+    }
+
+    private static HttpResponse<String> send(int port, String method, String path, String body) {
+        return HTTP.sendAsync(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).timeout(PATIENCE)
+                .method(method, HttpRequest.BodyPublishers.ofString(body)).build(),
+                HttpResponse.BodyHandlers.ofString()).join();
     }
 }

@@ -18,6 +18,7 @@ final class IdentityController {
     Identity identity(Caller caller, ReadOptions options) {
         return new Identity(caller.name(), WireSecurity.role(caller.rights().highest()),
                 WireGrants.orNull(caller.rights().inAllNamespaces()),
-                WireGrants.byNamespace(caller.rights().granted()), caller.secrets().everywhere(), WireSecurity.names(caller.secrets()));
+                WireGrants.byNamespace(caller.rights().granted()), caller.secrets().everywhere(),
+                WireSecurity.names(caller.secrets()));
     }
 }

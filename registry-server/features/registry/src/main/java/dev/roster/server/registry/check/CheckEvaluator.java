@@ -73,13 +73,15 @@ public final class CheckEvaluator implements AutoCloseable {
      * @param meters receives the number of assigned instances and the outcomes
      * @param policy restrictions on active checks
      */
-    public CheckEvaluator(Store store, InstanceHealth health, CheckHeaders headers, String self, InstantSource clock, LongSupplier nanoTime,
+    public CheckEvaluator(Store store, InstanceHealth health, CheckHeaders headers, String self, InstantSource clock,
+            LongSupplier nanoTime,
             RandomGenerator random, Executor executor, MeterRegistry meters, CallPolicy policy) {
         this(store, health, headers, self, clock, nanoTime, random, executor, meters,
                 new Probe(policy, InetAddress::getAllByName, nanoTime));
     }
 
-    CheckEvaluator(Store store, InstanceHealth health, CheckHeaders headers, String self, InstantSource clock, LongSupplier nanoTime,
+    CheckEvaluator(Store store, InstanceHealth health, CheckHeaders headers, String self, InstantSource clock,
+            LongSupplier nanoTime,
             RandomGenerator random, Executor executor, MeterRegistry meters, Prober.Caller caller) {
         this.health = health;
         this.self = self;

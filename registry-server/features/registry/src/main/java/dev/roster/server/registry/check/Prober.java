@@ -57,7 +57,8 @@ final class Prober {
     private final Counter made;
     private Map<Subject, Series> running = new HashMap<>();
 
-    Prober(InstanceHealth health, CheckHeaders headers, Caller caller, LongSupplier nanoTime, RandomGenerator random, Executor executor,
+    Prober(InstanceHealth health, CheckHeaders headers, Caller caller, LongSupplier nanoTime, RandomGenerator random,
+            Executor executor,
             MeterRegistry meters) {
         this.health = health;
         this.headers = headers;
@@ -175,7 +176,8 @@ final class Prober {
             try {
                 decrypt(subject, method).ifPresent(call -> {
                     made.increment();
-                    take(subject, state, method.schedule(), series, caller.call(instance.registration().endpoint(), call));
+                    take(subject, state, method.schedule(), series,
+                            caller.call(instance.registration().endpoint(), call));
                 });
             } finally {
                 series.end();

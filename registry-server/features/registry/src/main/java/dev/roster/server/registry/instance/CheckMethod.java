@@ -85,7 +85,8 @@ public sealed interface CheckMethod {
         }
 
         /** Creates a check whose headers are not encrypted yet. */
-        public Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule, CheckRequest request) {
+        public Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule,
+                CheckRequest request) {
             this(path, port, tls, schedule, request, null);
         }
 

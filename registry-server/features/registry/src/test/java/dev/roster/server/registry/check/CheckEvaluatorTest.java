@@ -319,7 +319,8 @@ class CheckEvaluatorTest {
     }
 
     private CheckEvaluator keeper(String member, Store store, SimpleMeterRegistry registry) {
-        return new CheckEvaluator(store, new InstanceHealth(store, local.clock, new Random(member.hashCode())), new CheckHeaders(store, null), member,
+        return new CheckEvaluator(store, new InstanceHealth(store, local.clock, new Random(member.hashCode())),
+                new CheckHeaders(store, null), member,
                 local.clock, () -> local.clock.instant().toEpochMilli() * 1_000_000, new Random(member.hashCode() + 1),
                 Runnable::run, registry, new CallPolicy(new AddressPolicy(List.of(), List.of()), false));
     }

@@ -47,10 +47,11 @@ class ProberTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private CheckStatus next = CheckStatus.PASSING;
     private String said = "said";
-    private final Prober prober = new Prober(new InstanceHealth(local.store, local.clock, new Random(2)), new CheckHeaders(local.store, null), (_, _) -> {
-        made.incrementAndGet();
-        return new Result(next, said);
-    }, this::nanos, new Random(3), calls::add, meters);
+    private final Prober prober = new Prober(new InstanceHealth(local.store, local.clock, new Random(2)),
+            new CheckHeaders(local.store, null), (_, _) -> {
+                made.incrementAndGet();
+                return new Result(next, said);
+            }, this::nanos, new Random(3), calls::add, meters);
 
     @AfterEach
     void close() {
@@ -144,7 +145,8 @@ class ProberTest {
         register("i1", 1, 1);
         step(10);
         long revision = local.revision();
-        Prober other = new Prober(new InstanceHealth(local.store, local.clock, new Random(4)), new CheckHeaders(local.store, null),
+        Prober other = new Prober(new InstanceHealth(local.store, local.clock, new Random(4)),
+                new CheckHeaders(local.store, null),
                 (_, _) -> new Result(next, said), this::nanos, new Random(5), Runnable::run, meters);
 
         for (int i = 0; i < 30; i++) {
