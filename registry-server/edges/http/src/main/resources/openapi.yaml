@@ -6125,7 +6125,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Identity'}
-              example: {name: ann, role: editor}
+              example: {name: ann, role: editor, secrets: false, secretNamespaces: [shop]}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -10012,13 +10012,13 @@ components:
       type: object
       required: [name, members, createdAt, revision, secrets, secretNamespaces]
       properties:
-        secrets: {type: boolean, description: Whether its members may read the secrets of all namespaces}
-        secretNamespaces: {type: array, items: {type: string}, description: Of which namespaces they may read them otherwise}
         name: {type: string}
         role: {$ref: '#/components/schemas/Role', description: Absent for none}
         members: {type: array, items: {type: string}}
         createdAt: {type: string, format: date-time}
         revision: {type: integer, format: int64}
+        secrets: {type: boolean, description: Whether its members may read the secrets of all namespaces}
+        secretNamespaces: {type: array, items: {type: string}, description: Of which namespaces they may read them otherwise}
     ApplicationRequest:
       type: object
       additionalProperties: false
