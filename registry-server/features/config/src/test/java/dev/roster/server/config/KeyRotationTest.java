@@ -94,6 +94,20 @@ class KeyRotationTest {
     }
 
     @Test
+    void versionsThatShareASecretStillDoSoAfterARotation() {
+        String first = publish("hunter2", new Expectation.Unstated()).content();
+        releases.publish(EDITOR, ITEM, new Publication(DocumentFormat.PROPERTIES, first + "a=1\n", null),
+                new Expectation.Version(1));
+
+        rotation.rotate(ADMIN, NAMESPACE);
+        runToTheEnd();
+
+        ConfigView view = new ConfigView(local.store.view());
+        assertThat(view.getRelease(ITEM, 2L).content()).doesNotContain(first)
+                .startsWith(view.getRelease(ITEM, 1L).content());
+    }
+
+    @Test
     void storesNoSecretAnywhere() {
         publish("hunter2", new Expectation.Unstated());
         ChangeSet set = sets.create(EDITOR, NAMESPACE, new About("t", null));

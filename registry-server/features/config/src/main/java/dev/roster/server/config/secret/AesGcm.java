@@ -25,6 +25,11 @@ final class AesGcm {
     static byte[] encrypt(byte[] key, byte[] plain, byte[] associated, SecureRandom random) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
+        return encrypt(key, plain, associated, nonce);
+    }
+
+    /** Encrypts with a given nonce, which must never be used with this key for other data. */
+    static byte[] encrypt(byte[] key, byte[] plain, byte[] associated, byte[] nonce) {
         try {
             Cipher cipher = cipher(Cipher.ENCRYPT_MODE, key, nonce, associated);
             byte[] sealed = Arrays.copyOf(nonce, NONCE_BYTES + plain.length + TAG_BYTES);

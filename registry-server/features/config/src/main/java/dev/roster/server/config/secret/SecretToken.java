@@ -1,6 +1,7 @@
 package dev.roster.server.config.secret;
 
 import dev.roster.server.config.secret.SecretException.SecretUnreadableException;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.store.Value;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -28,11 +29,28 @@ record SecretToken(String key, Value sealed) {
 
     static SecretToken encrypt(String key, byte[] bytes, SecretPlace place, String path, String secret,
             SecureRandom random) {
+        return new SecretToken(key,
+                Value.of(AesGcm.encrypt(bytes, padded(secret), associated(key, place, path), random)));
+    }
+
+    /**
+     * Encrypts this token's secret with another key. Equal tokens stay equal, so that comparisons of versions and
+     * drafts see no change after a key rotation. The nonce is a hash of this token, which determines the secret and its
+     * place, so it repeats only with the same data.
+     *
+     * @param secret the result of {@link #decrypt} for the same place and path
+     */
+    SecretToken reencrypt(String newKey, byte[] bytes, SecretPlace place, String path, String secret) {
+        byte[] nonce = HexFormat.of().parseHex(Sha256.hex(text()), 0, 2 * AesGcm.NONCE_BYTES);
+        return new SecretToken(newKey,
+                Value.of(AesGcm.encrypt(bytes, padded(secret), associated(newKey, place, path), nonce)));
+    }
+
+    private static byte[] padded(String secret) {
         byte[] text = secret.getBytes(StandardCharsets.UTF_8);
         byte[] padded = Arrays.copyOf(text, (text.length / BLOCK_BYTES + 1) * BLOCK_BYTES);
         padded[text.length] = END;
-        return new SecretToken(key,
-                Value.of(AesGcm.encrypt(bytes, padded, associated(key, place, path), random)));
+        return padded;
     }
 
     /** Parses the text form, empty if it is not a token. */

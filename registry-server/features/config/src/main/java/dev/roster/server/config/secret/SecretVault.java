@@ -245,23 +245,24 @@ public final class SecretVault {
     private String sealed(SecretPlace place, DocumentFormat format, String content, DocumentText text,
             DataKeys.Current current) {
         String value = inner(text);
-        String secret;
+        byte[] key = current.bytes().toBytes();
+        String token;
         if (value.startsWith(SecretText.MARK)) {
-            secret = value.substring(SecretText.MARK.length());
+            String secret = value.substring(SecretText.MARK.length());
             if (secret.isEmpty()) {
                 throw flaw(place, content, text.start(), "found " + SecretText.MARK + " without a secret");
             }
+            token = SecretToken.encrypt(current.id(), key, place, text.path(), secret, random).text();
         } else {
-            SecretToken token = SecretToken.parse(value)
+            SecretToken old = SecretToken.parse(value)
                     .orElseThrow(() -> flaw(place, content, text.start(), "found an encrypted secret that is damaged"));
-            secret = readBack(place, content, text, token);
-            if (token.key().equals(current.id())) {
+            String secret = readBack(place, content, text, old);
+            if (old.key().equals(current.id())) {
                 return content.substring(text.start(), text.end());
             }
+            token = old.reencrypt(current.id(), key, place, text.path(), secret).text();
         }
         encrypted.increment();
-        String token = SecretToken.encrypt(current.id(), current.bytes().toBytes(), place, text.path(), secret, random)
-                .text();
         return isMarkedUp(format) ? token + SecretText.TOKEN_END : TextQuotes.quote(format, token);
     }
 
@@ -378,8 +379,7 @@ public final class SecretVault {
             }
             encrypted.increment();
             String secret = token.decrypt(keys.bytes(place.namespace(), token.key()), place, text.path());
-            String next = SecretToken
-                    .encrypt(current.id(), current.bytes().toBytes(), place, text.path(), secret, random).text();
+            String next = token.reencrypt(current.id(), current.bytes().toBytes(), place, text.path(), secret).text();
             return isMarkedUp(format) ? next + SecretText.TOKEN_END : TextQuotes.quote(format, next);
         });
         return new Sealed(sealed, List.of(current.unchanged()));
