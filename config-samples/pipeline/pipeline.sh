@@ -15,6 +15,7 @@ case $#:${1-} in
   2:stage)
     # The repository decides what staging has, so --force replaces edits that were made there.
     roster config publish "$2" --namespace=staging --force --wait
+    # Production keeps its own secrets and their logins, and gets none of staging's.
     # This also succeeds if there is nothing to promote, or its change set is already in review.
     roster config promote --from=staging --namespace=production --item="$(basename "${2%.*}")"
     ;;

@@ -3027,7 +3027,8 @@ paths:
       summary: Preview a promotion into this namespace
       description: |
         Lists the properties of an application, and the items, that differ from the source. A list counts as one property. Secrets are
-        always masked, and count as different unless the caller may read those of both sides. Role reader, on both sides.
+        always masked, and are listed unless the caller may read those of both sides and they are equal. Secrets and the logins
+        beside them have the obstacle `secret`: they are promoted only if the request names them. Role reader, on both sides.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - name: from
@@ -3086,8 +3087,9 @@ paths:
       summary: Promote properties and items into this namespace
       description: |
         Creates one change set, and requests review if the namespace requires it. Publishes nothing. Responds with 409 if an item
-        involved, or its environment-specific marks, changed on either side after `revision`. Moving a secret needs the right to
-        read the source's secrets; without it, a whole item keeps the target's secrets. Role editor, and reader in the source.
+        involved, or its environment-specific marks, changed on either side after `revision`. A whole item keeps the target's
+        secrets and their logins, and leaves out the source's inline secrets. To move a secret, name it in `properties` or set
+        `includeSecrets`; that needs the right to read the source's secrets. Role editor, and reader in the source.
       parameters:
         - $ref: '#/components/parameters/namespace'
       requestBody:
@@ -3191,7 +3193,8 @@ paths:
       description: |
         As they are now, without their history, by one transaction. Items that the other namespace does not have stay. The limits
         of an import hold. Secrets are re-encrypted for this namespace; if there are any the caller needs the right to read those of
-        the other one, or is rejected with the name of the item. Role editor.
+        the other one, or is rejected with the name of the item. The secrets that this namespace has stay, with the logins beside
+        them; an item in which they cannot be kept is skipped. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - name: documentsOf
@@ -11419,7 +11422,7 @@ components:
         rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}}
     PreviewedChange:
       type: object
-      description: Secrets are masked. After 512 KiB of documents, the further items lack them
+      description: Secrets are masked, and `(new)` follows one that is replaced. After 512 KiB of documents, the further items lack them
       required: [name, deleted]
       properties:
         name: {type: string}
@@ -11834,7 +11837,7 @@ components:
         line: {type: integer, format: int32, description: From 1}
         column: {type: integer, format: int32, description: From 1}
         before: {type: string, description: 'In a preview, the current document with secrets masked; empty for a new item. Absent if the item does not differ, or beyond 512 KiB of documents'}
-        after: {type: string, description: The imported document with secrets masked; absent likewise}
+        after: {type: string, description: 'The imported document with secrets masked, and `(new)` after one that is replaced; absent likewise'}
     ConfigImportRunPhase: {type: string, enum: [reading, storing, done, failed]}
     ConfigImportRun:
       type: object
@@ -12273,6 +12276,7 @@ components:
         items: {type: array, items: {type: string}, description: The target's items that promoting it changes}
         obstacle: {$ref: '#/components/schemas/PromotionObstacle'}
         marks: {type: array, items: {$ref: '#/components/schemas/PropertyMark'}}
+        selectable: {type: boolean, description: 'Whether the caller can promote it by naming it, which may also hold for the obstacle secret'}
     PromotableItem:
       type: object
       required: [name]
@@ -12281,7 +12285,7 @@ components:
         fromVersion: {type: integer, format: int64, description: Absent if promoting deletes the item}
         toVersion: {type: integer, format: int64, description: Absent if promoting creates the item}
         obstacle: {$ref: '#/components/schemas/PromotionObstacle'}
-        problem: {type: string, description: Details of the obstacle unsupported}
+        problem: {type: string, description: Details of the obstacles unsupported and secret}
     PromotionComparison:
       type: object
       required: [revision, properties, same, items, complete]
@@ -12306,6 +12310,7 @@ components:
         description: {type: string, maxLength: 4000}
         preview: {type: boolean, default: false, description: Whether only to return the drafts}
         enableFlags: {type: boolean, default: false, description: Whether flags that are disabled in the target may be enabled}
+        includeSecrets: {type: boolean, default: false, description: 'Whether whole items also replace, add and remove secrets and the logins beside them'}
     PromotedProperty:
       type: object
       required: [name]
@@ -12321,7 +12326,7 @@ components:
         item: {type: string}
         baseVersion: {type: integer, format: int64, description: Absent if the item is created}
         before: {type: string}
-        after: {type: string, description: Absent if the item is deleted}
+        after: {type: string, description: 'Absent if the item is deleted. `(new)` follows the mask of a secret that is replaced'}
         properties: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/PromotedProperty'}}
         complete: {type: boolean}
     PromotionResult:

@@ -53,7 +53,12 @@ record Catalog(Api api, String namespace) {
     }
 
     ConfigItem version(String item, long version) {
-        return CipherMask.mask(api.ask(encrypted(get(item, "/versions/" + version)), ConfigItem.class));
+        return CipherMask.mask(encryptedVersion(item, version));
+    }
+
+    /** For differences, which have to tell one secret from another. */
+    ConfigItem encryptedVersion(String item, long version) {
+        return api.ask(encrypted(get(item, "/versions/" + version)), ConfigItem.class);
     }
 
     /** The latest versions, newest first. Empty if there never was one, or the user may not know. */

@@ -5,6 +5,7 @@ import dev.roster.api.config.EnvironmentSpecificRequest;
 import dev.roster.api.config.PromotableProperty;
 import dev.roster.api.config.PromotedProperty;
 import dev.roster.api.config.PromotionDraft;
+import dev.roster.api.config.PromotionObstacle;
 import dev.roster.api.config.PromotionResult;
 import dev.roster.api.config.PropertyMark;
 import dev.roster.api.config.PublishRules;
@@ -39,6 +40,9 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/console/ns/{ns}/compare")
 class ComparisonController {
 
+    /** @param text the key of a message that takes the target namespace */
+    record Note(String name, String text) {}
+
     /** A draft of the preview with its difference by lines. */
     record DraftView(PromotionDraft draft, DiffView diff) {
         static DraftView of(PromotionDraft draft) {
@@ -47,9 +51,18 @@ class ComparisonController {
         }
 
         /** Returns what the lines do not show: properties that are kept, and secrets that change behind their mask. */
-        public List<PromotedProperty> notes() {
-            return draft.properties().stream().filter(one -> one.kept() != null
-                    || (one.after() != null && one.after().contains(Catalog.MASK))).toList();
+        public List<Note> notes() {
+            return draft.properties().stream()
+                    .flatMap(one -> note(one).map(text -> new Note(one.name(), text)).stream()).toList();
+        }
+
+        private static Optional<String> note(PromotedProperty property) {
+            if (property.kept() == PromotionObstacle.SECRET && property.before() == null) {
+                return Optional.of("promote.left-out");
+            }
+            return property.kept() == null
+                    ? ComparisonPage.secretNote(property.before(), property.after())
+                    : Optional.of("promote.kept." + property.kept().name());
         }
     }
 
@@ -62,7 +75,7 @@ class ComparisonController {
     /**
      * Shows the preview, or creates the change set once it has a title.
      *
-     * @param all whether to take all properties that the filter shows, on all its pages
+     * @param all whether to take all properties without an obstacle that the filter shows, on all its pages
      */
     @PostMapping("/promotion")
     String promote(@PathVariable String ns, @RequestParam String to, @RequestParam long revision,

@@ -46,8 +46,9 @@ final class ComparisonPage {
      * @param canMark whether the user can add a mark, or remove all that it has
      */
     record Row(PromotableProperty property, @Nullable Origin left, @Nullable Origin right, boolean canMark) {
-        public boolean isSecret() {
-            return property.from() != null && property.from().value().contains(Catalog.MASK);
+        public @Nullable String secretNote() {
+            return ComparisonPage.secretNote(property.to() == null ? null : property.to().value(),
+                    property.from() == null ? null : property.from().value()).orElse(null);
         }
 
         /** Returns whether promoting it changes an item that other applications load too. */
@@ -64,6 +65,14 @@ final class ComparisonPage {
                             ? null
                             : property.items().getFirst();
         }
+    }
+
+    /** Returns the key of the message that says what a copy does to a secret; empty if neither value is one. */
+    static Optional<String> secretNote(@Nullable String before, @Nullable String after) {
+        if (before != null && before.contains(Catalog.MASK)) {
+            return Optional.of(after == null ? "promote.secret.removed" : "promote.secret.replaced");
+        }
+        return Optional.ofNullable(after).filter(value -> value.contains(Catalog.MASK)).map(_ -> "promote.secret");
     }
 
     /** Returns the differences that a filter shows. */
@@ -139,8 +148,10 @@ final class ComparisonPage {
         model.addAttribute("slice", sides.hasApplication() ? properties : items).addAttribute("items", items.items());
         model.addAttribute("rows", properties.items().stream().map(one -> row(sides, one, rights)).toList());
         model.addAttribute("edits", rights.maySome(Role.EDITOR, sides.right().namespace(), Kind.ITEMS));
+        model.addAttribute("withSecrets", shown.stream().anyMatch(one -> one.obstacle() == PromotionObstacle.SECRET));
         model.addAttribute("promotable", promotable).addAttribute("selectable",
-                promotable > 0 || items.items().stream().anyMatch(item -> item.obstacle() == null));
+                shown.stream().anyMatch(one -> Boolean.TRUE.equals(one.selectable()))
+                        || items.items().stream().anyMatch(item -> item.obstacle() == null));
     }
 
     private static Row row(Sides sides, PromotableProperty property, Rights rights) {

@@ -107,8 +107,8 @@ class HistoryController {
             @RequestParam(defaultValue = "unified") String view, @RequestParam(defaultValue = "0") int offset, Api api,
             Model model) {
         Catalog catalog = new Catalog(api, ns);
-        ConfigItem before = catalog.version(item, from);
-        ConfigItem after = catalog.version(item, to);
+        ConfigItem before = catalog.encryptedVersion(item, from);
+        ConfigItem after = catalog.encryptedVersion(item, to);
         model.addAttribute("name", item).addAttribute("before", before).addAttribute("after", after);
         model.addAttribute("here", Address.of(ns, "configs", item, "compare").with("from", from).with("to", to));
         model.addAttribute("diff", DiffView.between(before.content(), after.content(), "split".equals(view)));
@@ -117,9 +117,15 @@ class HistoryController {
             Slice<ConfigDifference> slice = Slice.of(comparison.differences(), offset, Slice.ROWS);
             Function<PropertyOrigin, Origin> link = origin -> Origin.inVersion(ns, origin);
             model.addAttribute("comparison", comparison).addAttribute("slice", slice);
+            model.addAttribute("setAgain", comparison.differences().stream()
+                    .filter(one -> isSecret(one.from()) && isSecret(one.to())).count());
             model.addAttribute("rows", Difference.of(slice.items(), link, link));
         }
         return "console/catalog/versions";
+    }
+
+    private static boolean isSecret(@Nullable PropertyOrigin origin) {
+        return origin != null && origin.value().equals(Catalog.MASK);
     }
 
     /** Returns what each version changed, unless its predecessor is no longer kept. */

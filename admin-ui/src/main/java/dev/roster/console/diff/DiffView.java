@@ -1,5 +1,8 @@
 package dev.roster.console.diff;
 
+import dev.roster.internal.CipherMask;
+import java.util.regex.Pattern;
+
 /**
  * A difference as the fragments of {@code console/configs/parts} show it.
  *
@@ -13,16 +16,30 @@ package dev.roster.console.diff;
  */
 public record DiffView(int added, int removed, int lines, boolean split, LineDiff.Shown shown, String before,
         String after) {
+    /** A secret as it is typed: in quotes, up to its end marker, or up to the end of the line. */
+    private static final Pattern TYPED = Pattern.compile("(?<=\")\\{secret}(?:(?!\\{/secret})[^\"\\\\]|\\\\.)*+"
+            + "|(?<=')\\{secret}(?:(?!\\{/secret})[^']|'')*+|(?<!\\$)\\{secret}(?:(?!\\{/secret}).)*+");
+
     /** A difference without its documents. */
     public DiffView(int added, int removed, int lines, boolean split, LineDiff.Shown shown) {
         this(added, removed, lines, split, shown, "", "");
     }
 
-    /** Compares two documents; one that does not exist is empty. */
+    /** Compares two documents; one that does not exist is empty. Their secrets are encrypted, or masked by the server. */
     public static DiffView between(String before, String after, boolean split) {
-        LineDiff diff = LineDiff.between(before, after);
+        LineDiff diff = LineDiff.between(before, CipherMask.markNew(before, after));
         return new DiffView(diff.added(), diff.removed(), diff.lines(), split,
                 split ? diff.sideBySide() : diff.unified(), before, after);
+    }
+
+    /** Compares a document with a text from the editor, whose marked secrets are shown like stored ones. */
+    public static DiffView ofEdit(String before, String typed, boolean split) {
+        return between(before, TYPED.matcher(typed).replaceAll("{cipher}rs1.not-encrypted-yet"), split);
+    }
+
+    /** Whether a secret replaces another. */
+    public boolean hasNewSecret() {
+        return CipherMask.hasNew(CipherMask.markNew(before, after));
     }
 
     /** Whether the documents are equal. */

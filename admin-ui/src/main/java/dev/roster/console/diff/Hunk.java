@@ -1,5 +1,6 @@
 package dev.roster.console.diff;
 
+import dev.roster.internal.CipherMask;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,8 @@ import org.springframework.web.util.HtmlUtils;
  * @param rows from top to bottom
  */
 public record Hunk(int skippedBefore, List<Row> rows) {
+    private static final String CHIP = "<span class=\"cipher\">{cipher}***</span>";
+
     public Hunk {
         rows = List.copyOf(rows);
     }
@@ -61,7 +64,8 @@ public record Hunk(int skippedBefore, List<Row> rows) {
     }
 
     private static String withChips(String text) {
-        return LineText.SECRET.matcher(escaped(text)).replaceAll("<span class=\"cipher\">{cipher}***</span>");
+        return LineText.SECRET.matcher(escaped(text)).replaceAll(CHIP)
+                .replace(CHIP + CipherMask.NEW, CHIP + "<mark>" + CipherMask.NEW + "</mark>");
     }
 
     private static String escaped(String text) {

@@ -71,7 +71,7 @@ final class EditorPage {
         ConfigItem current = situation.current();
         if (situation.hasUnseenDraft(step)) {
             String theirs = item.findDraft(step.set()).map(EditForm::content).orElse("");
-            return behind("draft").addObject("theirs", DiffView.between(theirs, form.content(), false));
+            return behind("draft").addObject("theirs", DiffView.ofEdit(theirs, form.content(), false));
         }
         // A text that is published already, as after an answer that got lost, has nothing to merge.
         if (form.base() != situation.version() && !form.isSameAs(current)) {

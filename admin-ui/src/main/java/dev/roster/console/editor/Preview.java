@@ -42,7 +42,7 @@ record Preview(DiffView diff, boolean unchanged, @Nullable ConfigCheck check, @N
                 throw new ServerAwayException("no answer to a check", false, e);
             }
         }
-        return new Preview(DiffView.between(situation.content(), text, split), unchanged, check, flaw,
+        return new Preview(DiffView.ofEdit(situation.content(), text, split), unchanged, check, flaw,
                 current == null || current.format() == form.format() ? null : current.format(),
                 SECRET.matcher(text).results().count());
     }

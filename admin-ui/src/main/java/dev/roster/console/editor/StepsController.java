@@ -134,7 +134,7 @@ class StepsController {
 
     private static ModelAndView compare(ModelAndView page, Situation situation, EditForm form) {
         return page.addObject("situation", situation).addObject("diff",
-                DiffView.between(situation.content(), LineEnds.like(situation.current(), form.content()), false));
+                DiffView.ofEdit(situation.content(), LineEnds.like(situation.current(), form.content()), false));
     }
 
     static ModelAndView refused(ModelAndView page, EditFlaw flaw) {

@@ -9,7 +9,6 @@ import dev.roster.api.config.RollbackRequest;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
-import dev.roster.internal.CipherMask;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -87,10 +86,9 @@ record Undo(Item item, Action action, Situation situation, long base, @Nullable 
                 .addObject("impact", impact(target))
                 .addObject("shown", target == null ? situation.current() : target)
                 .addObject("diff",
-                        result.map(next -> DiffView.between(CipherMask.mask(situation.content()),
-                                CipherMask.mask(next.content()), split))
-                                .orElseGet(() -> DiffView.between(situation.content(),
-                                        target == null ? "" : target.content(), split)));
+                        DiffView.between(situation.content(),
+                                result.map(PublishedConfig::content).orElse(target == null ? "" : target.content()),
+                                split));
     }
 
     /** Returns what a rollback would publish. If the server rejects it, it says why when the form is sent. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param version its new version; null if a review comes first
  * @param deleted whether it is deleted
  * @param before its current document
- * @param after its new document
+ * @param after its new document; {@code (new)} follows the mask of a secret that is replaced
  * @param warning in English, if it brings back values that were rejected, failed or undone
  */
 public record PreviewedChange(String name, @Nullable Long baseVersion, @Nullable Long version, boolean deleted,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param fromVersion its version in the source; null if it is absent, so that promoting deletes it
  * @param toVersion its version in the target, null if it is absent
  * @param obstacle why the caller cannot promote it, null if no obstacle is known
- * @param problem details of the obstacle {@code unsupported}, otherwise null
+ * @param problem details of the obstacles {@code unsupported} and {@code secret}, otherwise null
  */
 public record PromotableItem(String name, @Nullable Long fromVersion, @Nullable Long toVersion,
         @Nullable PromotionObstacle obstacle, @Nullable String problem) {}

@@ -10,11 +10,20 @@ import org.jspecify.annotations.Nullable;
  * @param from its value in the source; null if it is not set, so that promoting removes it
  * @param to its value in the target, null if it is not set
  * @param items the target's items that promoting it changes
- * @param obstacle why the caller cannot promote it, null if no obstacle is known
+ * @param obstacle why it is not promoted together with all others, null if no obstacle is known
  * @param marks the marks that make it environment-specific
+ * @param selectable whether the caller can promote it by naming it, which may also hold for the obstacle
+ *     {@code secret}; null from servers that do not report it
  */
 public record PromotableProperty(String name, @Nullable PropertyOrigin from, @Nullable PropertyOrigin to,
-        List<String> items, @Nullable PromotionObstacle obstacle, List<PropertyMark> marks) {
+        List<String> items, @Nullable PromotionObstacle obstacle, List<PropertyMark> marks,
+        @Nullable Boolean selectable) {
+
+    /** Creates one without {@code selectable}. */
+    public PromotableProperty(String name, @Nullable PropertyOrigin from, @Nullable PropertyOrigin to,
+            List<String> items, @Nullable PromotionObstacle obstacle, List<PropertyMark> marks) {
+        this(name, from, to, items, obstacle, marks, null);
+    }
 
     public PromotableProperty {
         items = List.copyOf(items);

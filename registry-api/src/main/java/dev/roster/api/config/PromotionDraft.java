@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param item its name
  * @param baseVersion its current version, null if it is created
  * @param before its current document, null likewise
- * @param after its new document, null if it is deleted
+ * @param after its new document, null if it is deleted; {@code (new)} follows the mask of a secret that is replaced
  * @param properties the properties that change, and those that a whole item keeps; at most 1,000
  * @param complete whether all of them are listed
  */

@@ -4,7 +4,7 @@ package dev.roster.api.config;
 public enum PromotionObstacle {
     /** It is marked as environment-specific. */
     ENVIRONMENT_SPECIFIC,
-    /** It has a secret, and the caller may not read the source's secrets. */
+    /** It is a secret or the login beside one, which is promoted only if it is selected by name. */
     SECRET,
     /** The caller may not edit the item in the target. */
     READ_ONLY,

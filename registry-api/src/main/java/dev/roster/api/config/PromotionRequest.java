@@ -17,11 +17,21 @@ import org.jspecify.annotations.Nullable;
  * @param description description of the change set, null for none
  * @param preview true to return the drafts and change nothing
  * @param enableFlags whether flags that are disabled in the target may be enabled
+ * @param includeSecrets whether whole items also replace, add and remove secrets and the logins beside them
  */
 public record PromotionRequest(@Nullable String from, @Nullable String application, @Nullable List<String> fromProfiles,
         @Nullable List<String> toProfiles, @Nullable Long revision, @Nullable List<String> properties,
         @Nullable List<String> items, @Nullable String title, @Nullable String description,
-        @Nullable Boolean preview, @Nullable Boolean enableFlags) {
+        @Nullable Boolean preview, @Nullable Boolean enableFlags, @Nullable Boolean includeSecrets) {
+
+    /** Creates one without {@code includeSecrets}. */
+    public PromotionRequest(@Nullable String from, @Nullable String application, @Nullable List<String> fromProfiles,
+            @Nullable List<String> toProfiles, @Nullable Long revision, @Nullable List<String> properties,
+            @Nullable List<String> items, @Nullable String title, @Nullable String description,
+            @Nullable Boolean preview, @Nullable Boolean enableFlags) {
+        this(from, application, fromProfiles, toProfiles, revision, properties, items, title, description, preview,
+                enableFlags, null);
+    }
 
     /** Creates one without {@code enableFlags}. */
     public PromotionRequest(@Nullable String from, @Nullable String application, @Nullable List<String> fromProfiles,

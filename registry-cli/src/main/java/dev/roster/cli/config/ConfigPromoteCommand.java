@@ -18,11 +18,13 @@ import dev.roster.api.config.PromotionResult;
 import dev.roster.cli.command.Json;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Result;
+import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.ApiCommand;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.ChangeSets;
 import dev.roster.cli.publish.TextDiff;
 import dev.roster.client.ApiCall;
+import dev.roster.internal.CipherMask;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
@@ -68,8 +70,11 @@ final class ConfigPromoteCommand extends ApiCommand {
     @Option(names = "--property", paramLabel = "NAME", description = "A property or list to promote. Can be repeated.")
     private List<String> properties = new ArrayList<>();
 
-    @Option(names = "--item", paramLabel = "NAME", description = "A whole item to promote. Can be repeated.")
+    @Option(names = "--item", paramLabel = "NAME", description = "A whole item to promote, without its secrets and their logins. Can be repeated.")
     private List<String> items = new ArrayList<>();
+
+    @Option(names = "--include-secrets", description = "Let whole items replace, add and remove the target's secrets and their logins.")
+    private boolean includeSecrets;
 
     @Option(names = "--preview", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Show what would change, and create nothing.")
     private boolean preview;
@@ -122,15 +127,17 @@ final class ConfigPromoteCommand extends ApiCommand {
             return api.find(api.get("/configs/{item}/versions", item).query("limit", 1), JsonNode.class)
                     .filter(page -> !page.path("items").isEmpty()).isPresent();
         }
-        boolean kept = expects(problem, "items", item, "a difference that is not marked")
-                || (problem.status() == 403 && problem.detail().contains("secrets of " + item + " in namespace"));
+        boolean kept = expects(problem, "items", item, "a difference that is not marked");
         // In other formats one secret blocks the whole text, whatever else differs.
         if (!kept || findItem(api, api.namespace(), item).isEmpty()
                 || findItem(api, from, item).filter(one -> WITH_PROPERTIES.contains(one.format())).isEmpty()) {
             return false;
         }
         api.terminal().err().println(Diagnostic.of(item, Diagnostic.Severity.NOTE,
-                "Only what stays may differ: environment-specific properties, or secrets and their user names."));
+                "Only what stays may differ. "
+                        + problem.violations().stream().map(one -> one.expected().split("\\. ", 2))
+                                .filter(parts -> parts.length == 2).map(parts -> Table.cell(parts[1]) + ".").findFirst()
+                                .orElse("These properties are environment-specific.")));
         return true;
     }
 
@@ -187,11 +194,11 @@ final class ConfigPromoteCommand extends ApiCommand {
         if (text == null || format == null) {
             return planned.after() == null;
         }
-        if (!TextDiff.masked(text).equals(planned.after())) {
+        String current = findItem(api, api.namespace(), draft.name()).map(ConfigItem::content).orElse("");
+        if (!CipherMask.maskAfter(current, text).equals(planned.after())) {
             return false;
         }
-        Set<String> copied = TextEntries.of(format, text).newSecrets(TextEntries.of(format,
-                findItem(api, api.namespace(), draft.name()).map(ConfigItem::content).orElse("")));
+        Set<String> copied = TextEntries.of(format, text).newSecrets(TextEntries.of(format, current));
         Set<String> wanted = planned.properties().stream()
                 .filter(one -> one.kept() == null && String.valueOf(one.after()).contains(TextDiff.MASK))
                 .map(one -> withoutIndex(one.name())).collect(Collectors.toSet());
@@ -212,7 +219,7 @@ final class ConfigPromoteCommand extends ApiCommand {
     private PromotionResult promote(@Nullable Long seen, boolean isPreview)
             throws IOException, Refused {
         PromotionRequest request = new PromotionRequest(from, application, list(fromProfiles), list(toProfiles), seen,
-                properties, items, title, null, isPreview);
+                properties, items, title, null, isPreview, null, includeSecrets ? true : null);
         try (InputStream body = config.server.call("POST", config.path() + "/config-promotions",
                 Json.MAPPER.writeValueAsString(request))) {
             return Json.MAPPER.readValue(body, PromotionResult.class);
@@ -224,14 +231,18 @@ final class ConfigPromoteCommand extends ApiCommand {
         for (PromotableProperty one : comparison.properties()) {
             lines.add("property " + one.name() + ": " + value(one.to() == null ? null : one.to().value()) + " -> "
                     + value(one.from() == null ? null : one.from().value())
-                    + (one.obstacle() == null ? " in " + String.join(", ", one.items()) : reason(one.obstacle())));
+                    + (one.obstacle() == null
+                            ? " in " + String.join(", ", one.items())
+                            : one.obstacle() == PromotionObstacle.SECRET && !Boolean.TRUE.equals(one.selectable())
+                                    ? " (secret: you may not read the secrets of " + from + ")"
+                                    : reason(one.obstacle())));
         }
         for (PromotableItem one : comparison.items()) {
             lines.add("item " + one.name() + ": "
                     + (one.fromVersion() == null
                             ? "only in the target; promoting deletes it"
                             : one.toVersion() == null ? "only in the source" : "differs")
-                    + reason(one.obstacle()) + (one.problem() == null ? "" : " " + one.problem()));
+                    + (one.problem() == null ? reason(one.obstacle()) : ". " + one.problem()));
         }
         if (!comparison.complete()) {
             lines.add("There is too much to compare: more may differ, and some listed items may be equal.");
@@ -251,6 +262,10 @@ final class ConfigPromoteCommand extends ApiCommand {
             for (PromotedProperty one : draft.properties()) {
                 lines.add("  " + one.name() + ": " + (one.kept() == null
                         ? value(one.before()) + " -> " + value(one.after())
+                                + (String.valueOf(one.before()).contains(TextDiff.MASK)
+                                        ? " (" + (one.after() == null ? "removes" : "replaces")
+                                                + " the target's secret)"
+                                        : "")
                         : "stays " + value(one.before()) + reason(one.kept())));
             }
             if (!draft.complete()) {
@@ -271,10 +286,10 @@ final class ConfigPromoteCommand extends ApiCommand {
         return String.join("\n", lines);
     }
 
-    private String reason(@Nullable PromotionObstacle obstacle) {
+    private static String reason(@Nullable PromotionObstacle obstacle) {
         return obstacle == null ? "" : switch (obstacle) {
             case ENVIRONMENT_SPECIFIC -> " (environment-specific)";
-            case SECRET -> " (secret: you may not read the secrets of " + from + ")";
+            case SECRET -> " (secret or login: promoted only with --property)";
             case READ_ONLY -> " (you may not edit the target's item)";
             case UNSUPPORTED -> " (cannot be promoted this way)";
         };

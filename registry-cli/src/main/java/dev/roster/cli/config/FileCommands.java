@@ -3,6 +3,7 @@ package dev.roster.cli.config;
 import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.ConfigChangesRequest;
 import dev.roster.api.config.ConfigComparison;
+import dev.roster.api.config.ConfigItem;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Result;
@@ -16,6 +17,7 @@ import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.TextDiff;
 import dev.roster.cli.publish.WaitOptions;
 import dev.roster.client.RosterRejectedException;
+import dev.roster.internal.CipherMask;
 import dev.roster.internal.ReferenceSyntax;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -143,9 +146,18 @@ final class FileCommands {
                 return Optional.of(new Difference(one.file(), one.item(), one.version(), lines(api, one)));
             }
             return one.rollingOut(api).filter(staged -> !one.isTextOf(api, staged))
-                    .map(staged -> new Difference(one.file(), one.item(), staged.version(),
-                            TextDiff.unified(one.item() + " (version " + staged.version() + ", in a gray release)",
-                                    staged.content(), one.file(), one.text())));
+                    .map(staged -> new Difference(one.file(), one.item(), staged.version(), lines(staged, one)));
+        }
+
+        /** The server compares properties only with the current version, and the file may have secrets in plain text. */
+        private static List<String> lines(ConfigItem staged, Document document) {
+            String name = document.item() + " (version " + staged.version() + ", in a gray release)";
+            boolean hadSecrets = Stream.concat(Stream.of(staged), Stream.ofNullable(document.current()))
+                    .anyMatch(version -> TextDiff.hasSecrets(version.content()));
+            return document.text().contains("{secret}") || (hadSecrets && !TextDiff.hasSecrets(document.text()))
+                    ? List.of("--- " + name, "+++ " + document.file(),
+                            "The texts may differ in their secrets, so no lines are shown.")
+                    : TextDiff.unified(name, staged.content(), document.file(), document.text());
         }
 
         /** Fails for an error whose line the server does not quote, such as a misspelled marker before a password. */
@@ -183,11 +195,16 @@ final class FileCommands {
                 boolean secret = plain || (one.from() == null
                         ? !TextDiff.hasSecrets(document.text())
                         : one.from().value().contains(TextDiff.MASK));
+                boolean wasSecret = one.from() != null && one.from().value().equals(TextDiff.MASK);
                 Optional.ofNullable(one.to())
                         .map(next -> secret && !next.value().equals(TextDiff.MASK)
                                 && !ReferenceSyntax.isReference(next.value()) ? "(not shown)" : next.value())
+                        .map(value -> wasSecret && value.equals(TextDiff.MASK) ? value + CipherMask.NEW : value)
                         .ifPresent(value -> lines.add("+" + Table.cell(one.name() + "=" + value)));
             });
+            if (lines.stream().anyMatch(CipherMask::hasNew)) {
+                lines.add(TextDiff.NEW_SECRET);
+            }
             lines.add(comparison != null && comparison.complete()
                     ? "There are secrets, so comments and layout are not compared."
                     : "The texts differ. There are secrets, so not all differences are shown.");

@@ -7,11 +7,16 @@ import dev.roster.internal.CipherMask;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two texts of an item by lines. */
 public final class TextDiff {
     public static final String MASK = "{cipher}***";
+    /** Explains {@link CipherMask#NEW}. */
+    public static final String NEW_SECRET = "A secret marked " + CipherMask.NEW
+            + " is set again. Its value is not shown, and it may equal the earlier one.";
+
     private static final Pattern CIPHER = Pattern.compile("\\{cipher}rs1\\.[\\w-]*");
     private static final int CONTEXT = 3;
 
@@ -33,10 +38,12 @@ public final class TextDiff {
             return List.of();
         }
         List<String> old = Objects.toString(before, "").lines().toList();
-        Patch<String> patch = DiffUtils.diff(old, Objects.toString(after, "").lines().toList());
+        String next = CipherMask.markNew(Objects.toString(before, ""), Objects.toString(after, ""));
+        Patch<String> patch = DiffUtils.diff(old, next.lines().toList());
         return patch.getDeltas().isEmpty()
                 ? List.of("--- " + oldName, "+++ " + newName, "No line differs, apart from line endings.")
-                : UnifiedDiffUtils.generateUnifiedDiff(oldName, newName, old, patch, CONTEXT).stream()
-                        .map(TextDiff::masked).toList();
+                : Stream.concat(UnifiedDiffUtils.generateUnifiedDiff(oldName, newName, old, patch, CONTEXT).stream()
+                        .map(TextDiff::masked), Stream.ofNullable(CipherMask.hasNew(next) ? NEW_SECRET : null))
+                        .toList();
     }
 }

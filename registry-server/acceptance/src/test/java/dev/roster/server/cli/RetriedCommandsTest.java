@@ -71,6 +71,20 @@ class RetriedCommandsTest extends CommandTest {
     }
 
     @Test
+    void everyDifferenceShowsThatASecretIsReplaced() throws IOException {
+        admin().publish("orders", "yaml", "key: '{secret}hunter22'\n");
+        admin().publish("orders", "yaml", "key: '{secret}hunter33'\n");
+        admin().draft(admin().createSet(), "orders", "yaml", "key: '{secret}hunter44'\n");
+        write("orders.yaml", "key: '{secret}hunter55'\n");
+
+        for (String command : new String[]{"change revert orders@2 --restore-secrets --preview", "change show 1",
+                "config diff ./orders.yaml"}) {
+            assertThat(roster(0, command)).as(command).containsPattern("\\+key.*\\{cipher}\\*{3}\\(new\\)")
+                    .contains("may equal the earlier one").doesNotContain("hunter");
+        }
+    }
+
+    @Test
     void aRevertOfALoginSuggestsAnOptionThatWorks() {
         admin().publish("orders", "yaml", "db:\n  username: one\n  password: '{secret}hunter22'");
         roster(0, "config set orders db.username=two db.password={secret}hunter33");
@@ -242,6 +256,7 @@ class RetriedCommandsTest extends CommandTest {
             assertThat(roster(0, promote + selection)).contains("Nothing to promote");
             assertThat(json(0, promote + selection).get("drafts")).isEmpty();
         }
+        assertThat(roster(0, promote + "--item=shop")).contains("selected by name: db.username, db.password");
         staging.publish("web", "yaml", "a: 2");
         assertThat(json(0, promote + "--item=shop --item=web").get("drafts").findValuesAsString("item"))
                 .containsExactly("web");
@@ -275,8 +290,10 @@ class RetriedCommandsTest extends CommandTest {
         assertThat(roster(0, promote)).contains("Found change set 1 ");
 
         become(user("eve", "editor", true));
-        assertThat(roster(0, promote)).contains("Created change set 2 ");
-        assertThat(roster(0, promote)).contains("Found change set 2 ");
+        assertThat(roster(0, promote)).contains("Found change set 1 ", "db.password: stays");
+        assertThat(roster(0, promote + " --include-secrets")).contains("Created change set 2 ",
+                "replaces the target's secret");
+        assertThat(roster(0, promote + " --include-secrets")).contains("Found change set 2 ");
         String properties = promote.replace("--item=shop", "shop --property=a --property=db.password");
         assertThat(roster(0, properties)).contains("Found change set 2 ");
         staging.publish("shop", "yaml", "a: 2\ndb:\n  password: '{secret}hunter44'\n");

@@ -97,11 +97,11 @@ class ImpactPagesTest extends EditingTest {
     }
 
     @Test
-    void aMaskedSecretIsNotTakenForAChange() throws IOException {
+    void aSecretThatIsSetAgainPredictsNoRestart() throws IOException {
         publishMeanwhile("a: '{secret}x'\nb: 1\n");
         upload("a: '{secret}x'\nb: 2\n");
 
-        assertThat(text(".diff ins")).isEqualTo("b: 2");
+        assertThat(text(".diff ins")).isEqualTo("a: \"{cipher}***(new)\" b: 2");
         assertThat(text("#restarts, #unchecked")).isEmpty();
     }
 

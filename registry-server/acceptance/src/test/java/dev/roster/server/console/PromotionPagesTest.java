@@ -81,7 +81,8 @@ class PromotionPagesTest extends ChangesTest {
         push("Preview copy", Map.of("item", "orders"));
         assertThat(shown(".diff ins")).isEqualTo("pool: 20");
         assertThat(shown(".promoted li")).isEqualTo("url Not copied: it is environment-specific. "
-                + "key Not copied: you may not read the secrets of " + namespace + ".");
+                + "key Left out: secrets and their logins are copied only if you select them. Set it in " + target
+                + " if it is needed there.");
 
         open("/compare?application=orders&show=specific&to=" + target);
         push("Remove mark: url");

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.api.canary.CanaryActionRequest;
 import dev.roster.api.canary.CanaryActionRequest.CanaryAction;
 import dev.roster.api.flags.FlagStateRequest;
+import dev.roster.internal.CipherMask;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException;
@@ -394,7 +395,7 @@ final class RandomChanges {
                             .orElse("");
                     assertThat(enabledFlags(item.name().value(), current, Objects.requireNonNullElse(draft, "")))
                             .isEmpty();
-                    return Collections.singletonList(draft == null ? null : SecretText.mask(draft));
+                    return Collections.singletonList(draft == null ? null : CipherMask.maskAfter(current, draft));
                 });
     }
 

@@ -6,9 +6,11 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChanges;
 import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.CopyGuard;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.ItemUndo;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.changeset.ChangeSet;
@@ -18,7 +20,6 @@ import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.changeset.ProposedChangeSet;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretException;
-import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.federation.FederationRecords.Arrival;
 import dev.roster.server.federation.FederationRecords.Position;
 import dev.roster.server.federation.LocalSecrets.HeldException;
@@ -122,6 +123,7 @@ public final class Promotion {
     /** The writes derived from one view. */
     private final class Attempt {
         private final ReadView view;
+        private final CopyGuard guard;
         private final List<Compare> compares = new ArrayList<>();
         private final List<Operation> operations = new ArrayList<>();
         private final SortedMap<ItemName, String> held = new TreeMap<>();
@@ -130,6 +132,7 @@ public final class Promotion {
 
         Attempt(ReadView view) {
             this.view = view;
+            this.guard = new CopyGuard(new ConfigView(view));
         }
 
         boolean make() {
@@ -211,6 +214,9 @@ public final class Promotion {
             ItemOffer offer = view.find(FederationKeys.item(source.name(), item)).map(FederationRecords::readItem)
                     .orElse(null);
             if (offer == null) {
+                if (local != null && CopyGuard.hasSecrets(local.content())) {
+                    throw new HeldException("It was deleted there, but has secrets here. Delete it here by hand.");
+                }
                 return local == null
                         ? null
                         : new ItemChange.Delete(item, local.entry().version(), "Deleted in " + source.name());
@@ -223,16 +229,21 @@ public final class Promotion {
                     && local.masked().equals(offer.content())) {
                 return null;
             }
+            // Validate with the masks first: secrets can be located only in a well-formed document.
+            Publication masked = new Publication(format, offer.content(), null);
+            CopyGuard.Copy copy = guard
+                    .copy(item, new ItemUndo.Text(format, LocalSecrets.fill(format, masked.content(), local)))
+                    .orElseThrow(() -> new HeldException(
+                            "The secrets that it has here cannot be kept in it. Publish the document here by hand."));
+            if (copy.text().equals(ItemUndo.Text.of(local))) {
+                return null;
+            }
             String comment = shortened(
                     "Version " + offer.version() + " in " + source.name() + ", by " + offer.publishedBy()
+                            + copy.remark()
                             + (offer.comment() == null ? "" : ": " + offer.comment()),
                     Publication.MAX_COMMENT_CHARACTERS);
-            // Validate with the masks first: secrets can be located only in a well-formed document.
-            Publication masked = new Publication(format, offer.content(), comment);
-            return new ItemChange.Publish(item,
-                    offer.content().contains(SecretText.MASK)
-                            ? new Publication(format, LocalSecrets.fill(format, masked.content(), local), comment)
-                            : masked,
+            return new ItemChange.Publish(item, new Publication(copy.text().format(), copy.text().content(), comment),
                     local == null
                             ? new ItemChange.Expectation.Absent()
                             : new ItemChange.Expectation.Version(local.entry().version()));

@@ -224,6 +224,24 @@ class PromotionTest {
         assertThat(state().held()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"db.password: test\n", "db.password: '{secret}test'\n", ""})
+    void keepsTheLocalSecretAndItsLogin(String password) {
+        east.publish(SHOP, "orders", "pool: 1\ndb.user: live\ndb.password: '{secret}real'\n");
+        stage("orders", "pool: 1\ndb.user: test\n" + password);
+        assertThat(east.sets.pending(ADMIN, SHOP)).isEmpty();
+
+        stage("orders", "pool: 2\ndb.user: test\n" + password);
+        assertThat(east.set(1).drafts().getFirst().comment()).contains("keeps db.user");
+        approve(1);
+        publish(1);
+        assertThat(live("orders")).isEqualTo("pool: 2\ndb.user: live\ndb.password: \"real\"\n");
+
+        west.delete(STAGING, "orders");
+        east.settle();
+        assertThat(state().held()).containsOnlyKeys("orders");
+    }
+
     @Test
     void doesNotGuessWhichSecretIsMeant() {
         String profiles = "key: '{secret}1'\n---\nspring.config.activate.on-profile: eu\nkey: '{secret}2'\n";

@@ -2,6 +2,7 @@ package dev.roster.server.api.config;
 
 import dev.roster.api.config.ClientRejection;
 import dev.roster.api.config.PreviewedChange;
+import dev.roster.internal.CipherMask;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ItemDifference;
@@ -44,7 +45,9 @@ final class Previews {
         for (ItemDifference change : changes) {
             Release base = change.before();
             String before = base == null || room < 0 ? null : SecretText.mask(base.content());
-            String after = change.after() == null || room < 0 ? null : SecretText.mask(change.after());
+            String after = change.after() == null || room < 0
+                    ? null
+                    : CipherMask.maskAfter(base == null ? "" : base.content(), change.after());
             room -= (before == null ? 0L : before.length()) + (after == null ? 0 : after.length());
             shown.add(new PreviewedChange(change.item().name().value(), base == null ? null : base.entry().version(),
                     change.version(), change.after() == null, before, after, change.warning()));

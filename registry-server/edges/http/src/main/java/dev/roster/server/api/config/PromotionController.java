@@ -89,7 +89,7 @@ final class PromotionController {
                 request.toProfiles() == null ? null : names("toProfiles", request.toProfiles()));
         Selection selection = new Selection(request.revision(), names("properties", request.properties()),
                 names("items", request.items()).stream().map(ItemName::new).toList(),
-                Boolean.TRUE.equals(request.enableFlags()));
+                Boolean.TRUE.equals(request.enableFlags()), Boolean.TRUE.equals(request.includeSecrets()));
         String subject = request.application() == null ? "items" : request.application();
         String title = "Promote " + subject + " from " + route.from();
         About about = new About(Objects.requireNonNullElse(request.title(),

@@ -43,7 +43,8 @@ final class PromotionRecords {
         return new PromotableProperty(property.name(), origin(property.from()), origin(property.to()),
                 property.items().stream().map(ItemName::value).toList(), obstacle(property.obstacle()),
                 property.marks().stream().map(mark -> new PropertyMark(mark.item().namespace().value(),
-                        mark.item().name().value(), mark.name())).toList());
+                        mark.item().name().value(), mark.name())).toList(),
+                property.selectable());
     }
 
     private static PromotionDraft draft(Promoted.Draft draft) {

@@ -16,19 +16,22 @@ public final class DocumentSecrets {
     private DocumentSecrets() {}
 
     /**
-     * Returns a document with a mask in place of each secret, encrypted or marked.
+     * Returns a document for previews, in which the marked secrets look encrypted and have no value.
      *
      * @return empty if its secrets cannot all be located
      */
-    public static Optional<String> masked(DocumentFormat format, String content) {
+    public static Optional<String> withoutPlaintext(DocumentFormat format, String content) {
         if (!content.contains(SecretText.MARK)) {
-            return Optional.of(SecretText.mask(content));
+            return Optional.of(content);
         }
         try {
             List<DocumentText> texts = SecretVault.texts(format, content, true);
             SecretVault.refuseStrays(new SecretPlace(NamespaceName.DEFAULT, ""), content, texts);
+            String blank = mask(format).replace(SecretText.MASK, SecretToken.PREFIX);
             return isReplaceable(texts)
-                    ? Optional.of(SecretVault.replace(content, texts, _ -> mask(format)))
+                    ? Optional.of(SecretVault.replace(content,
+                            texts.stream().filter(text -> text.value().startsWith(SecretText.MARK)).toList(),
+                            _ -> blank))
                     : Optional.empty();
         } catch (InvalidArgumentException | MisplacedSecretException e) {
             return Optional.empty();

@@ -26,7 +26,7 @@ public record Differences(long revision, List<Property> properties, int same, Li
     public enum Obstacle {
         /** It is marked as environment-specific. */
         ENVIRONMENT_SPECIFIC,
-        /** It has a secret, and the caller may not read the source's secrets. */
+        /** It is a secret or the login beside one, which is promoted only if it is selected. */
         SECRET,
         /** The caller may not edit the item in the target. */
         READ_ONLY,
@@ -43,16 +43,17 @@ public record Differences(long revision, List<Property> properties, int same, Li
      * @param from its value in the source, null if it is not set
      * @param to its value in the target, null likewise
      * @param items the target's items that promoting it changes
+     * @param selectable whether the caller can promote it by name, which the obstacle {@code SECRET} may allow
      */
     public record Property(String name, @Nullable Origin from, @Nullable Origin to, List<ItemName> items,
-            @Nullable Obstacle obstacle, List<Mark> marks) {}
+            @Nullable Obstacle obstacle, List<Mark> marks, boolean selectable) {}
 
     /**
      * An item that differs.
      *
      * @param fromVersion null if the source does not have it, so that promoting deletes it
      * @param toVersion null if the target does not have it
-     * @param problem details of {@link Obstacle#UNSUPPORTED}
+     * @param problem details of {@link Obstacle#UNSUPPORTED} and {@link Obstacle#SECRET}
      */
     public record Item(ItemName name, @Nullable Long fromVersion, @Nullable Long toVersion, @Nullable Obstacle obstacle,
             @Nullable String problem) {}

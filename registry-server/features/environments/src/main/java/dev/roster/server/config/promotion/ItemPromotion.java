@@ -1,5 +1,7 @@
 package dev.roster.server.config.promotion;
 
+import dev.roster.server.config.CopyGuard;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.edit.BulkEdits;
@@ -9,12 +11,12 @@ import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import dev.roster.server.config.promotion.Promoted.Change;
-import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,24 +26,32 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Promotes a whole item: the target gets the source's text. Properties that are environment-specific, or secrets that
- * the caller may not move, keep the state that they have in the target. So does the login of a secret that stays.
- * Not thread-safe.
+ * Promotes a whole item: the target gets the source's text. Properties that are environment-specific, and those that
+ * the {@link CopyGuard} names, keep the state that they have in the target. Not thread-safe.
  */
 final class ItemPromotion {
+    private static final String OPTION = "includeSecrets (--include-secrets)";
+
     private final Workspace space;
+    private final ItemKey key;
+    private final boolean includeSecrets;
     private final @Nullable Release source;
     private final @Nullable Release target;
     private final Marks marks;
     private final List<Change> kept = new ArrayList<>();
+    private CopyGuard.Rule guard = CopyGuard.Rule.NONE;
 
-    ItemPromotion(Workspace space, ItemName item) {
+    /** @param includeSecrets whether the caller has selected all secrets and logins */
+    ItemPromotion(Workspace space, ItemName item, boolean includeSecrets) {
         this.space = space;
+        this.key = space.route.target(item);
+        this.includeSecrets = includeSecrets;
         this.source = space.stored(space.route.source(item)).orElse(null);
-        this.target = space.stored(space.route.target(item)).orElse(null);
+        this.target = space.stored(key).orElse(null);
         this.marks = new Marks(space.view, space.markedBy(item));
     }
 
@@ -70,9 +80,8 @@ final class ItemPromotion {
         if (target != null && target.entry().format() == format && target.content().equals(source.content())) {
             return new Result.Same();
         }
-        boolean hasSecrets = SecretText.hasToken(source.content());
-        boolean keepsSecrets = target != null && SecretText.hasToken(target.content()) && !space.secrets.mayReplace();
-        if (marks.isEmpty() && !hasSecrets && !keepsSecrets) {
+        boolean hasSecrets = CopyGuard.hasInlineSecrets(source.content());
+        if (marks.isEmpty() && !hasSecrets && !space.guard.concerns(key)) {
             return new Result.Text(format, source.content(), List.of());
         }
         space.secrets.learn(source);
@@ -81,11 +90,16 @@ final class ItemPromotion {
                 && space.secrets.same(format, source.content(), target.content())) {
             return new Result.Same();
         }
-        if (!PropertyEdits.supports(format) && (hasSecrets ? !space.secrets.mayMove() : keepsSecrets)) {
-            return new Result.Blocked(Obstacle.SECRET, null);
+        boolean isEditable = PropertyEdits.supports(format)
+                && (target == null || PropertyEdits.supports(target.entry().format()));
+        if (!isEditable && !includeSecrets
+                && (hasSecrets || (target != null && !CopyGuard.hasSecretsOf(target.content(), source.content())))) {
+            return new Result.Blocked(Obstacle.SECRET,
+                    "Secrets can be kept only in YAML, JSON and properties. Edit the target's text, or copy the"
+                            + " secrets too with " + OPTION);
         }
         try {
-            return merged(source);
+            return merged(source, isEditable);
         } catch (PropertyEditException e) {
             return new Result.Blocked(Obstacle.UNSUPPORTED, e.getMessage());
         }
@@ -96,25 +110,30 @@ final class ItemPromotion {
     }
 
     private Result deletion(Release doomed) {
+        Result deletion = includeSecrets || !CopyGuard.hasSecrets(doomed.content())
+                ? new Result.Deletion()
+                : new Result.Blocked(Obstacle.SECRET,
+                        "Deleting it would delete its secrets. Delete it in the target, or select them with " + OPTION);
         if (marks.isEmpty()) {
-            return new Result.Deletion();
+            return deletion;
         }
         return space.settings(doomed).map(documents -> specific(documents).isEmpty()
-                ? new Result.Deletion()
+                ? deletion
                 : (Result) new Result.Blocked(Obstacle.ENVIRONMENT_SPECIFIC, null))
                 .orElseGet(ItemPromotion::unreadable);
     }
 
-    private Result merged(Release from) {
+    private Result merged(Release from, boolean isEditable) {
         List<Map<String, Setting>> ours = space.settings(from).orElse(null);
         List<Map<String, Setting>> theirs = target == null ? List.of() : space.settings(target).orElse(null);
         if (ours == null || theirs == null) {
             return unreadable();
         }
         DocumentFormat format = from.entry().format();
+        if (!includeSecrets) {
+            guard = space.guard.forItem(key, ours.stream().flatMap(document -> document.values().stream()).toList());
+        }
         List<Restoration> restorations = restorations(ours, theirs);
-        boolean isEditable = PropertyEdits.supports(format)
-                && (target == null || PropertyEdits.supports(target.entry().format()));
         if (!isEditable && !kept.isEmpty()) {
             return new Result.Blocked(Obstacle.UNSUPPORTED, "Cannot keep " + kept.getFirst().name()
                     + ": single properties can be edited only in YAML, JSON and properties; edit the text");
@@ -124,13 +143,19 @@ final class ItemPromotion {
                 .allMatch(document -> document.names().stream().allMatch(SpringName::isCondition));
         if (isEmpty || (target != null && target.entry().format() == format
                 && space.secrets.same(format, content, target.content()))) {
-            return kept.isEmpty()
-                    ? new Result.Same()
-                    : new Result.Blocked(kept.stream().anyMatch(one -> one.kept() == Obstacle.SECRET)
-                            ? Obstacle.SECRET
-                            : Obstacle.ENVIRONMENT_SPECIFIC, null);
+            return kept.isEmpty() ? new Result.Same() : onlyKept();
         }
         return new Result.Text(format, content, List.copyOf(kept));
+    }
+
+    private Result onlyKept() {
+        List<String> secrets = kept.stream().filter(one -> one.kept() == Obstacle.SECRET).map(Change::name).distinct()
+                .toList();
+        return secrets.isEmpty()
+                ? new Result.Blocked(Obstacle.ENVIRONMENT_SPECIFIC, null)
+                : new Result.Blocked(Obstacle.SECRET, "These are copied only if selected by name: "
+                        + String.join(", ", secrets.stream().limit(10).toList())
+                        + (secrets.size() > 10 ? " and more" : ""));
     }
 
     /**
@@ -138,8 +163,9 @@ final class ItemPromotion {
      *
      * @param document its document in the source's text
      * @param theirDocument its document in the target's text; negative to delete it
+     * @param replaced the setting in the source's text, if it has one
      */
-    private record Restoration(Setting setting, int document, int theirDocument) {}
+    private record Restoration(Setting setting, int document, int theirDocument, @Nullable Setting replaced) {}
 
     /** Documents are paired by their activation conditions, and in order among those with the same conditions. */
     private List<Restoration> restorations(List<Map<String, Setting>> ours, List<Map<String, Setting>> theirs) {
@@ -156,9 +182,9 @@ final class ItemPromotion {
         for (int left : unpaired.values().stream().flatMap(Deque::stream).sorted().toList()) {
             Map<String, Setting> document = theirs.get(left);
             if (!specific(List.of(document)).isEmpty()
-                    || (!space.secrets.mayReplace() && document.values().stream().anyMatch(Setting::hasSecret))) {
+                    || document.values().stream().anyMatch(setting -> guard.keeps(null, setting))) {
                 for (Setting condition : document.values().stream().filter(Setting::isCondition).toList()) {
-                    restorations.add(new Restoration(condition, next, left));
+                    restorations.add(new Restoration(condition, next, left, null));
                 }
                 compare(Map.of(), next++, document, left, restorations);
             }
@@ -170,20 +196,21 @@ final class ItemPromotion {
             List<Restoration> restorations) {
         Set<String> identities = new LinkedHashSet<>(ours.keySet());
         identities.addAll(theirs.keySet());
-        Map<String, Obstacle> keptSecrets = keptSecrets(ours, theirs);
+        Set<String> markedSecrets = markedSecrets(ours, theirs);
         for (String identity : identities) {
             Setting our = ours.get(identity);
             Setting their = theirs.get(identity);
             Setting any = Objects.requireNonNullElse(their, our);
             boolean isSecret = our != null && our.hasSecret();
             boolean isSame = space.secrets.same(our, their);
-            Obstacle reason = obstacle(our, their);
-            if (reason == null && Setting.isLogin(identity)) {
-                reason = keptSecrets.get(Setting.parent(identity));
-            }
+            boolean isSpecific = !marks.covering(our, their).isEmpty()
+                    || (Setting.isLogin(identity) && markedSecrets.contains(Setting.parent(identity)));
+            Obstacle reason = isSpecific
+                    ? Obstacle.ENVIRONMENT_SPECIFIC
+                    : guard.keeps(our, their) ? Obstacle.SECRET : null;
             // An equal secret keeps its ciphertext, so that reviewers see no change.
             if (!any.isCondition() && (isSame ? isSecret : reason != null)) {
-                restorations.add(new Restoration(any, document, their == null ? -1 : theirDocument));
+                restorations.add(new Restoration(any, document, their == null ? -1 : theirDocument, our));
                 if (!isSame) {
                     String value = their == null ? null : their.text();
                     kept.add(new Change(any.name(), value, value, reason));
@@ -192,26 +219,16 @@ final class ItemPromotion {
         }
     }
 
-    private @Nullable Obstacle obstacle(@Nullable Setting our, @Nullable Setting their) {
-        if (!marks.covering(our, their).isEmpty()) {
-            return Obstacle.ENVIRONMENT_SPECIFIC;
-        }
-        boolean isWithheld = (our != null && our.hasSecret())
-                ? !space.secrets.mayMove()
-                : their != null && their.hasSecret() && !space.secrets.mayReplace();
-        return isWithheld ? Obstacle.SECRET : null;
-    }
-
-    /** Returns why the target keeps values that are secrets on either side, by their parents. */
-    private Map<String, Obstacle> keptSecrets(Map<String, Setting> ours, Map<String, Setting> theirs) {
-        Map<String, Obstacle> reasons = new HashMap<>();
+    /** Returns the parents of the target's environment-specific values that are secrets on either side. */
+    private Set<String> markedSecrets(Map<String, Setting> ours, Map<String, Setting> theirs) {
+        Set<String> parents = new HashSet<>();
         theirs.forEach((identity, their) -> {
             Setting our = ours.get(identity);
-            if ((their.hasSecret() || (our != null && our.hasSecret())) && !space.secrets.same(our, their)) {
-                Optional.ofNullable(obstacle(our, their)).ifPresent(why -> reasons.put(Setting.parent(identity), why));
+            if ((their.hasSecret() || (our != null && our.hasSecret())) && !marks.covering(our, their).isEmpty()) {
+                parents.add(Setting.parent(identity));
             }
         });
-        return reasons;
+        return parents;
     }
 
     /** Deletes last and backwards, because a document without properties gives up its number. */
@@ -220,6 +237,7 @@ final class ItemPromotion {
         if (target != null) {
             PropertyEdits theirs = PropertyEdits.of(target.entry().format(), target.content());
             for (var document : byDocument(restorations, true).entrySet()) {
+                text = withoutOtherSpellings(text, document.getKey(), document.getValue());
                 text = space.edits().copy(text, document.getKey(), document.getValue().stream()
                         .map(one -> new BulkEdits.Source(one.setting(), theirs, one.theirDocument())).toList());
             }
@@ -229,6 +247,20 @@ final class ItemPromotion {
                     document.getValue().stream().map(Restoration::setting).toList());
         }
         return text.content();
+    }
+
+    /** A secret is encrypted for one spelling of its name, and a copy would take the spelling that it finds. */
+    private PropertyEdits withoutOtherSpellings(PropertyEdits text, int document, List<Restoration> restorations) {
+        List<Setting> others = restorations.stream().filter(one -> one.setting().hasSecret())
+                .flatMap(one -> Stream.ofNullable(one.replaced())
+                        .filter(replaced -> !replaced.name().equals(one.setting().name())))
+                .toList();
+        if (others.isEmpty()) {
+            return text;
+        }
+        PropertyEdits result = space.edits().delete(text, document, others);
+        int count = text.documents().size();
+        return result.documents().size() == count || document == count - 1 ? result : text;
     }
 
     private static SortedMap<Integer, List<Restoration>> byDocument(List<Restoration> restorations, boolean copied) {

@@ -1,5 +1,6 @@
 package dev.roster.server.config.promotion;
 
+import dev.roster.internal.CipherMask;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigView;
@@ -55,7 +56,7 @@ final class PromotionPlan {
         this.route = space.route;
         try {
             List<String> names = checked(selection.properties());
-            selection.items().forEach(item -> addItem(item, selection.enableFlags()));
+            selection.items().forEach(item -> addItem(item, selection));
             Route.Application application = route.application();
             if (application != null && !names.isEmpty()) {
                 PropertyPromotion properties = new PropertyPromotion(space, application);
@@ -63,6 +64,10 @@ final class PromotionPlan {
                 List<Property> rest = names.stream().flatMap(name -> properties.difference(name).stream()).toList();
                 rest.forEach(this::requirePromotable);
                 copiedSecrets.addAll(properties.draft(rest));
+                rest.forEach(property -> property.items().forEach(item -> kept.computeIfPresent(item,
+                        (_, stay) -> stay.stream().filter(
+                                one -> !Setting.identity(one.name()).equals(Setting.identity(property.name())))
+                                .toList())));
                 copiedFrom.addAll(properties.copiedFrom());
             }
         } catch (PropertyEditException e) {
@@ -95,28 +100,41 @@ final class PromotionPlan {
 
     private void requirePromotable(Property property) {
         Obstacle obstacle = property.obstacle();
-        if (obstacle != null) {
+        if (obstacle != null && !property.selectable()) {
+            if (obstacle == Obstacle.SECRET) {
+                requireSecrets(property.name());
+            }
             throw rejection("properties", property.name(), obstacle, property.items(),
                     "Single properties need items in YAML, JSON or properties that can be read completely");
         }
     }
 
-    private RuntimeException rejection(String field, String name, Obstacle obstacle, List<ItemName> items,
-            @Nullable String problem) {
-        if (obstacle == Obstacle.SECRET) {
-            space.caller.requireSecrets(route.from(), name + " in namespace " + route.from());
-        }
-        items.forEach(item -> space.caller.require(Role.EDITOR, route.target(item).place()));
-        return new InvalidArgumentException(field, name, obstacle == Obstacle.ENVIRONMENT_SPECIFIC
-                ? "a difference that is not marked as environment-specific: remove the mark first"
-                : "a difference that can be promoted. " + problem);
+    private void requireSecrets(String name) {
+        space.caller.requireSecrets(route.from(), name + " in namespace " + route.from());
     }
 
-    private void addItem(ItemName item, boolean enableFlags) {
+    private RuntimeException rejection(String field, String name, Obstacle obstacle, List<ItemName> items,
+            @Nullable String problem) {
+        items.forEach(item -> space.caller.require(Role.EDITOR, route.target(item).place()));
+        return new InvalidArgumentException(field, name, switch (obstacle) {
+            case ENVIRONMENT_SPECIFIC ->
+                "a difference that is not marked as environment-specific: remove the mark first";
+            case SECRET -> "a difference that is not marked as environment-specific and is neither a secret nor"
+                    + " its login. " + problem;
+            case READ_ONLY, UNSUPPORTED -> "a difference that can be promoted. " + problem;
+        });
+    }
+
+    private void addItem(ItemName item, Selection selection) {
         if (route.from().equals(route.to())) {
             throw new InvalidArgumentException("from", route.from(), "another namespace, to promote whole items");
         }
-        switch (new ItemPromotion(space, item).result()) {
+        if (selection.includeSecrets()
+                && space.stored(route.source(item)).filter(one -> SecretText.hasToken(one.content())).isPresent()) {
+            requireSecrets(item.value());
+        }
+        boolean enableFlags = selection.enableFlags();
+        switch (new ItemPromotion(space, item, selection.includeSecrets()).result()) {
             case Result.Same() -> throw new InvalidArgumentException("items", item, "an item that differs");
             case Result.Blocked(Obstacle obstacle, String problem) ->
                 throw rejection("items", item.value(), obstacle, List.of(item), problem);
@@ -125,7 +143,10 @@ final class PromotionPlan {
             case Result.Text(DocumentFormat format, String content, List<Change> stay) -> {
                 count(content);
                 put(item, format, content, stay, enableFlags);
-                space.stored(route.source(item)).ifPresent(copiedFrom::add);
+                if (selection.includeSecrets()) {
+                    copiedFrom.add(space.stored(route.source(item)).orElseThrow());
+                    copiedSecrets.addAll(SecretText.tokens(content));
+                }
             }
         }
     }
@@ -165,9 +186,7 @@ final class PromotionPlan {
     /** Returns the changes. They contain plaintext secrets and must never be exposed. */
     List<ItemChange> changes(@Nullable String comment) {
         List<ItemChange> changes = new ArrayList<>();
-        // Between namespaces, every ciphertext of the source that is in a draft was copied.
-        Map<String, String> moved = space.secrets.plaintexts(copiedFrom,
-                token -> !route.from().equals(route.to()) || copiedSecrets.contains(token));
+        Map<String, String> moved = space.secrets.plaintexts(copiedFrom, copiedSecrets::contains);
         characters = 0;
         space.drafts().forEach((item, draft) -> {
             ItemKey key = route.target(item);
@@ -190,11 +209,10 @@ final class PromotionPlan {
         return changes;
     }
 
-    /** Shows as a secret what the rules for drafts have kept one. */
+    /** Takes the texts as they are stored, in which exactly the copied secrets are encrypted anew. */
     void showAsStored(List<ItemChange> changes, List<String> stored) {
         for (int i = 0; i < changes.size(); i++) {
-            if (changes.get(i) instanceof ItemChange.Publish(var item, var document, var _)
-                    && SecretText.count(stored.get(i)) > SecretText.count(document.content())) {
+            if (changes.get(i) instanceof ItemChange.Publish(var item, var document, var _)) {
                 space.put(item.name(), document.format(), stored.get(i));
             }
         }
@@ -217,10 +235,12 @@ final class PromotionPlan {
         List<Promoted.Draft> drafts = new ArrayList<>();
         space.drafts().forEach((item, after) -> {
             Optional<Release> before = space.stored(route.target(item));
+            String old = before.map(Release::content).orElse(null);
             List<Change> changes = new ArrayList<>(kept.getOrDefault(item, List.of()));
             changes.addAll(changed(flat(before), flat(after)));
             drafts.add(new Promoted.Draft(item, before.map(release -> release.entry().version()).orElse(null),
-                    after.or(() -> before).orElseThrow().entry().format(), masked(before), masked(after),
+                    after.or(() -> before).orElseThrow().entry().format(), old == null ? null : SecretText.mask(old),
+                    after.map(next -> CipherMask.maskAfter(Objects.toString(old, ""), next.content())).orElse(null),
                     changes.stream().limit(MAX_LISTED).toList(),
                     changes.size() <= MAX_LISTED));
         });
@@ -254,9 +274,5 @@ final class PromotionPlan {
             });
         }
         return all;
-    }
-
-    private static @Nullable String masked(Optional<Release> release) {
-        return release.map(found -> SecretText.mask(found.content())).orElse(null);
     }
 }

@@ -200,7 +200,7 @@ public final class Promotions {
         }
         Result result;
         try {
-            result = space.isExhausted() ? null : new ItemPromotion(space, name).result();
+            result = space.isExhausted() ? null : new ItemPromotion(space, name, false).result();
         } catch (Workspace.TooMuchException e) {
             // The item is listed as different; a preview examines it.
             result = null;

@@ -1,6 +1,7 @@
 package dev.roster.server.config.promotion;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.CopyGuard;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.edit.BulkEdits.Source;
@@ -44,6 +45,7 @@ final class PropertyPromotion {
     private final Resolved source;
     private final Resolved target;
     private final Marks marks;
+    private final CopyGuard.Rule guard;
     /** For each of the target's items, the names that its active documents set. */
     private final Map<ItemName, Set<String>> setBy = new LinkedHashMap<>();
     /** The activation conditions that hold in the target; documents are renumbered by edits, but keep these. */
@@ -68,6 +70,8 @@ final class PropertyPromotion {
         this.source = new Resolved(space.configs, application.source(), item -> space.stored(space.route.source(item)));
         this.target = new Resolved(space.configs, application.target(), space::drafted);
         this.marks = new Marks(space.view, space.route.applicationItems());
+        this.guard = space.guard.forApplication(order.stream().map(space.route::target).toList(),
+                source.settings().values());
         source.releases().values().forEach(space.secrets::learn);
         order.forEach(item -> space.stored(space.route.target(item)).ifPresent(space.secrets::learn));
         target.releases().forEach((item, release) -> {
@@ -107,9 +111,10 @@ final class PropertyPromotion {
                 ? order.stream().filter(item -> setBy.getOrDefault(item, Set.of()).contains(identity)).toList()
                 : List.of(destination(from, to));
         List<Mark> covering = marks.covering(from, to);
+        Obstacle obstacle = covering.isEmpty() ? obstacle(from, items) : Obstacle.ENVIRONMENT_SPECIFIC;
         return Optional.of(new Property(Objects.requireNonNullElse(from, to).name(),
                 from == null ? null : source.origin(from), to == null ? null : target.origin(to), items,
-                covering.isEmpty() ? obstacle(from, items) : Obstacle.ENVIRONMENT_SPECIFIC, covering));
+                obstacle == null && guard.keeps(from, to) ? Obstacle.SECRET : obstacle, covering, obstacle == null));
     }
 
     private @Nullable Obstacle obstacle(@Nullable Setting from, List<ItemName> items) {
@@ -132,7 +137,7 @@ final class PropertyPromotion {
     }
 
     /**
-     * Drafts differences that have no obstacle, and checks that the application gets exactly these.
+     * Drafts selectable differences, and checks that the application gets exactly these.
      *
      * @return the copied ciphertexts
      * @throws PropertyEditException if a document cannot be edited that way

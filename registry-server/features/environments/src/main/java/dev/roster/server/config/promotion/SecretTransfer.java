@@ -37,11 +37,6 @@ final class SecretTransfer {
         return caller.readsSecrets(route.from());
     }
 
-    /** Returns whether a whole item may replace a secret of the target by a plain value, or remove it. */
-    boolean mayReplace() {
-        return caller.readsSecrets(route.to());
-    }
-
     /** Makes the secrets of a version comparable, if the caller may read those of both sides. */
     void learn(Release release) {
         if (mayMove() && caller.readsSecrets(route.to())) {

@@ -13,14 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param properties names of properties or lists, in any spelling
  * @param items whole items
  * @param enableFlags whether flags that are disabled in the target may be enabled
+ * @param includeSecrets whether whole items replace, add and remove secrets and their logins
  */
-public record Selection(@Nullable Long revision, List<String> properties, List<ItemName> items, boolean enableFlags) {
+public record Selection(@Nullable Long revision, List<String> properties, List<ItemName> items, boolean enableFlags,
+        boolean includeSecrets) {
     /** Limit (Configuration): Properties in a promotion. */
     public static final int MAX_PROPERTIES = 1000;
 
-    /** Creates a selection that enables no disabled flag. */
+    /** Creates a selection that enables no disabled flag, and selects no secret of a whole item. */
     public Selection(@Nullable Long revision, List<String> properties, List<ItemName> items) {
-        this(revision, properties, items, false);
+        this(revision, properties, items, false, false);
     }
 
     /** Rejects an empty or too large selection with {@link InvalidArgumentException}. */

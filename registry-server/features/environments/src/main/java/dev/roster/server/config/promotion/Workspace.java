@@ -1,6 +1,7 @@
 package dev.roster.server.config.promotion;
 
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.CopyGuard;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
@@ -41,6 +42,7 @@ final class Workspace {
     final Route route;
     final ReadView view;
     final SecretTransfer secrets;
+    final CopyGuard guard;
     final EffectiveConfigs configs;
     /** Empty for a deletion. */
     private final SortedMap<ItemName, Optional<Release>> drafts = new TreeMap<>();
@@ -51,6 +53,7 @@ final class Workspace {
         this.route = route;
         this.view = view;
         this.secrets = new SecretTransfer(vault, caller, route);
+        this.guard = new CopyGuard(new ConfigView(view));
         this.configs = configs;
     }
 
@@ -88,15 +91,7 @@ final class Workspace {
      */
     Set<ItemKey> markedBy(ItemName item) {
         Set<ItemKey> items = new LinkedHashSet<>(route.applicationItems());
-        items.addAll(List.of(route.source(item), route.target(item), route.source(Route.SHARED),
-                route.target(Route.SHARED)));
-        String name = item.value();
-        for (int end = name.indexOf('-'); end > 0; end = name.indexOf('-', end + 1)) {
-            String prefix = name.substring(0, end);
-            if (ItemName.isValid(prefix)) {
-                items.addAll(List.of(route.source(new ItemName(prefix)), route.target(new ItemName(prefix))));
-            }
-        }
+        CopyGuard.withOverridden(item).forEach(name -> items.addAll(List.of(route.source(name), route.target(name))));
         return items;
     }
 

@@ -16,7 +16,9 @@
  * <li>Is it what the user saw? The request names the store revision of the comparison. If an item involved, or its
  *     marks, changed after that on either side, the response is 409. Later changes in the target meet the drafts' base
  *     versions.
- * <li>Secrets? They stay ciphertext during all edits and in every response. Only the last step decrypts those that
+ * <li>Which secrets move? Only those that are selected by name, or by an option. The rule is
+ *     {@link dev.roster.server.config.CopyGuard}, which copies of namespaces and federation use too.
+ * <li>How? They stay ciphertext during all edits and in every response. Only the last step decrypts those that
  *     move, for callers who may read the source's. They are compared only for callers who may read both sides.
  * </ul>
  *

@@ -120,7 +120,8 @@ class ItemPromotionTest extends PromotionFixture {
 
         assertThat(plain("orders")).isEqualTo("a: 2\nkey: \"p1\"\n");
         assertThat(differingItems(EDITOR)).containsExactly("key SECRET", "orders SECRET");
-        assertThatThrownBy(() -> promote(EDITOR, ALL, items("key"))).isInstanceOf(ForbiddenException.class);
+        assertThatThrownBy(() -> promote(EDITOR, ALL, items("key"))).hasMessageContaining("includeSecrets");
+        assertThatThrownBy(() -> promote(EDITOR, ALL, withSecrets("key"))).isInstanceOf(ForbiddenException.class);
     }
 
     @Test
@@ -144,7 +145,7 @@ class ItemPromotionTest extends PromotionFixture {
         String equal = stored(PRODUCTION, "orders").lines().findFirst().orElseThrow();
         AuditContext.Act act = new AuditContext.Act(KEYHOLDER, "config.promote", Map.of(), null);
 
-        AuditContext.during(act, () -> apply(KEYHOLDER, ALL, items("orders", "key")));
+        AuditContext.during(act, () -> apply(KEYHOLDER, ALL, withSecrets("orders", "key")));
 
         assertThat(act.changes()).startsWith(new AuditChange("secrets copied from staging", "none", "2"));
         assertThat(plain("orders")).isEqualTo("equal: \"e\"\nkey: \"s1\"\n");
@@ -176,6 +177,11 @@ class ItemPromotionTest extends PromotionFixture {
         assertThatThrownBy(() -> mark(STAGING, "orders", "db.*")).hasMessageContaining("wildcards");
         assertThatThrownBy(() -> mark(STAGING, "missing", "a"))
                 .isInstanceOf(ConfigException.ItemNotFoundException.class);
+    }
+
+    private Selection withSecrets(String... names) {
+        Selection items = items(names);
+        return new Selection(items.revision(), List.of(), items.items(), false, true);
     }
 
     private List<String> differingItems(Caller caller) {

@@ -3,10 +3,29 @@ package dev.roster.server.config.promotion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PromotedReferencesTest extends PromotionFixture {
+
+    @Test
+    void aWholeItemBringsNewReferencesAndKeepsTheTargetsWithTheirLogins() {
+        for (String path : List.of("db", "mail", "other")) {
+            remote.secrets.put("staging/" + path, Map.of("password", "for-tests"));
+            remote.secrets.put("production/" + path, Map.of("password", "for-real"));
+        }
+        remote.bind(local, vault, STAGING, "staging/", "orders", "*");
+        remote.bind(local, vault, PRODUCTION, "production/", "orders", "*");
+        String text = "db.user: %s\ndb.password: '{vault}db#password'\nkey: '{vault}%s#password'\n";
+        String mail = "mail.password: '{vault}mail#password'\n";
+        publish(STAGING, "orders", text.formatted("test", "other") + mail);
+        publish(PRODUCTION, "orders", text.formatted("live", "db"));
+
+        apply(KEYHOLDER, ORDERS, items("orders"));
+
+        assertThat(stored(PRODUCTION, "orders")).isEqualTo(text.formatted("live", "db") + mail);
+    }
 
     @Test
     void aReferenceNeedsAStoreInTheTargetAndGetsItsValueThere() {

@@ -185,10 +185,12 @@ class PropertyPromotionTest extends PromotionFixture {
         publish(STAGING, "orders", "equal: '{secret}hunter2'\nguess: hunter2\n");
         publish(PRODUCTION, "orders", "equal: '{secret}hunter2'\nguess: '{secret}hunter2'\n");
 
-        assertThat(differing(EDITOR, ORDERS)).containsExactly("equal SECRET", "guess");
-        assertThat(differing(readingSecretsOf(PRODUCTION), ORDERS)).containsExactly("equal SECRET", "guess");
-        assertThat(differing(readingSecretsOf(STAGING), ORDERS)).containsExactly("equal", "guess");
-        assertThat(differing(KEYHOLDER, ORDERS)).containsExactly("guess");
+        for (Caller caller : List.of(EDITOR, readingSecretsOf(PRODUCTION), readingSecretsOf(STAGING))) {
+            assertThat(differing(caller, ORDERS)).containsExactly("equal SECRET", "guess SECRET");
+            assertThat(promotions.compare(caller, ORDERS).properties()).extracting(Differences.Property::selectable)
+                    .containsExactly(caller.readsSecrets(STAGING), true);
+        }
+        assertThat(differing(KEYHOLDER, ORDERS)).containsExactly("guess SECRET");
         assertThat(promotions.compare(readingSecretsOf(STAGING), ORDERS).properties().getFirst().toString())
                 .contains("{cipher}***").doesNotContain("hunter2", "rs1.");
         assertThatThrownBy(() -> promote(readingSecretsOf(PRODUCTION), ORDERS, properties("equal")))

@@ -105,7 +105,7 @@ public final class ConfigImports {
 
     /**
      * Copies the current items of a namespace, without their history. Secrets are re-encrypted with the target
-     * namespace's key.
+     * namespace's key. Those that the target has stay, as the {@link dev.roster.server.config.CopyGuard} demands.
      *
      * @param from the source namespace
      * @param to the target namespace; items that are not in {@code from} stay
@@ -127,6 +127,7 @@ public final class ConfigImports {
         ReadView seen = Outcome.await(store.linearizableView());
         ConfigView view = new ConfigView(seen);
         Findings findings = new Findings(options.comment(), null);
+        findings.setOrigin(from.value());
         for (ItemKey key : view.itemKeys(from, null, item -> caller.may(Role.READER, item.place()),
                 ImportLimits.MAX_ITEMS + 1)) {
             Release release = view.getRelease(key);
@@ -269,7 +270,7 @@ public final class ConfigImports {
         List<ImportPlan.Candidate> placed = NacosReader.place(view, to, findings.candidates());
         placed.stream().filter(one -> !findings.has(one.name()))
                 .forEach(one -> caller.require(Role.EDITOR, new ItemKey(to, one.name()).place()));
-        return ImportPlan.of(new ConfigView(view), to, placed, options.conflict(),
+        return ImportPlan.of(new ConfigView(view), to, placed, options.conflict(), findings.isCopyInto(to),
                 release -> caller.readsSecrets(to) ? markedIfReadable(release) : release.content());
     }
 

@@ -2,6 +2,7 @@ package dev.roster.server.config.transfer;
 
 import dev.roster.internal.DecodedText;
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
@@ -34,6 +35,7 @@ final class Findings {
     private final List<ImportedItem> rest = new ArrayList<>();
     private final @Nullable String comment;
     private final @Nullable Charset encoding;
+    private @Nullable String origin;
 
     /**
      * Creates an empty collection.
@@ -122,7 +124,7 @@ final class Findings {
             return Optional.of("has a private key: publish it as a secret");
         }
         return text.contains(SecretText.MASK) || SecretText.hasToken(text)
-                || DocumentSecrets.masked(DocumentFormat.TEXT, text).isEmpty()
+                || DocumentSecrets.withoutPlaintext(DocumentFormat.TEXT, text).isEmpty()
                         ? Optional.of("has the mark of a secret that cannot be encrypted")
                         : Optional.empty();
     }
@@ -160,6 +162,16 @@ final class Findings {
      */
     void ignore(String entry, String reason) {
         rest.add(new ImportedItem(entry, null, Outcome.IGNORED, null, null, reason, null, null));
+    }
+
+    /** Records the namespace that the items were exported or copied from. */
+    void setOrigin(String namespace) {
+        origin = namespace;
+    }
+
+    /** Returns whether the items come from another namespace of Roster. */
+    boolean isCopyInto(NamespaceName target) {
+        return origin != null && !origin.equals(target.value());
     }
 
     /** Returns whether an item of a name was found. */

@@ -1,8 +1,10 @@
 package dev.roster.server.config.transfer;
 
+import dev.roster.internal.CipherMask;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigReleases.Published;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.CopyGuard;
 import dev.roster.server.config.FlagStops;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
@@ -11,6 +13,7 @@ import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ItemNotes;
+import dev.roster.server.config.ItemUndo;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
@@ -91,17 +94,35 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
     /**
      * Compares the candidates with the existing items.
      *
+     * @param isCopy whether they come from another namespace, and so must keep the secrets of this one
      * @param marked returns an item's document with its secrets decrypted and marked
      */
     static ImportPlan of(ConfigView view, NamespaceName to, Collection<Candidate> candidates, ConflictChoice choice,
-            Function<Release, String> marked) {
+            boolean isCopy, Function<Release, String> marked) {
         List<Step> steps = new ArrayList<>(candidates.size());
+        CopyGuard guard = new CopyGuard(view);
         for (Candidate found : candidates) {
             ItemKey key = new ItemKey(to, found.name());
             Candidate candidate = found.keeping(view.flagStops(key));
             Release release = view.findRelease(key).orElse(null);
-            steps.add(new Step(candidate, key, outcome(candidate, release, choice, marked),
-                    release == null ? null : release.entry()));
+            Outcome outcome = outcome(candidate, release, choice, marked);
+            if (isCopy && outcome != Outcome.UNCHANGED) {
+                Publication document = candidate.publication();
+                CopyGuard.Copy copy = guard.copy(key, new ItemUndo.Text(document.format(), document.content()))
+                        .orElse(null);
+                if (copy == null) {
+                    candidate = candidate.with(document, "; skipped, because the secrets here cannot be kept in it");
+                    outcome = Outcome.SKIPPED;
+                } else if (!copy.kept().isEmpty()) {
+                    candidate = candidate.with(
+                            new Publication(copy.text().format(), copy.text().content(), document.comment(), false),
+                            copy.remark());
+                    if (outcome(candidate, release, choice, marked) == Outcome.UNCHANGED) {
+                        outcome = Outcome.SKIPPED;
+                    }
+                }
+            }
+            steps.add(new Step(candidate, key, outcome, release == null ? null : release.entry()));
         }
         return new ImportPlan(steps, choice);
     }
@@ -209,9 +230,10 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
             long size = (long) before.length() + next.content().length();
             if (size <= room || only != null) {
                 room -= size;
-                Optional.ofNullable(stored.get(step.key)).map(SecretText::mask)
-                        .or(() -> DocumentSecrets.masked(next.format(), next.content())).ifPresent(after -> documents
-                                .put(step.key.name().value(), new Documents(SecretText.mask(before), after)));
+                Optional.ofNullable(stored.get(step.key))
+                        .or(() -> DocumentSecrets.withoutPlaintext(next.format(), next.content()))
+                        .ifPresent(after -> documents.put(step.key.name().value(),
+                                new Documents(SecretText.mask(before), CipherMask.maskAfter(before, after))));
             }
         }
         return documents;
@@ -272,9 +294,12 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
             List<String> killed = stops.enabledBy(publication.content());
             return killed.isEmpty()
                     ? this
-                    : new Candidate(entry, name, publication.with(stops.keepDisabled(publication.content(), killed)),
-                            details, encoding,
-                            takenFor + "; keeps disabled: " + String.join(", ", killed), specific);
+                    : with(publication.with(stops.keepDisabled(publication.content(), killed)),
+                            "; keeps disabled: " + String.join(", ", killed));
+        }
+
+        Candidate with(Publication document, String remark) {
+            return new Candidate(entry, name, document, details, encoding, takenFor + remark, specific);
         }
     }
 }

@@ -61,7 +61,7 @@ public record ImportReport(NamespaceName namespace, ImportSource source, String 
             CHANGED,
             /** The item has this content already. */
             UNCHANGED,
-            /** The item exists with different content and is kept. */
+            /** The item exists with different content and is kept, also if only its own secrets may differ. */
             SKIPPED,
             /** The item exists with different content, and no conflict resolution was chosen. */
             CONFLICT,

@@ -2,6 +2,7 @@ package dev.roster.server.config.transfer;
 
 import dev.roster.server.config.ItemDetails;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.specific.SpecificProperties;
 import dev.roster.server.config.transfer.DocumentFile.Found;
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
@@ -33,7 +34,10 @@ final class RosterReader implements SourceReader {
         Map<String, Map<String, String>> described = new HashMap<>();
         for (ArchiveEntry entry : entries) {
             if (entry.path().equals(DESCRIPTION)) {
-                checkVersion(entry);
+                List<DocumentProperty> properties = DescriptionList.properties(entry);
+                checkVersion(entry, properties);
+                properties.stream().filter(one -> one.path().equals("namespace"))
+                        .forEach(one -> findings.setOrigin(one.value()));
                 DescriptionList.read(entry, "items")
                         .forEach(item -> described.put(item.getOrDefault("file", ""), item));
             }
@@ -58,8 +62,8 @@ final class RosterReader implements SourceReader {
                         ImportError.of("is described, but missing", "a file of that path")));
     }
 
-    private static void checkVersion(ArchiveEntry entry) {
-        boolean known = DescriptionList.properties(entry).stream()
+    private static void checkVersion(ArchiveEntry entry, List<DocumentProperty> properties) {
+        boolean known = properties.stream()
                 .anyMatch(property -> property.path().equals("version") && property.value().equals(VERSION));
         if (!known) {
             throw new UnusableArchiveException(entry.path(), "is of another version", "version: " + VERSION);

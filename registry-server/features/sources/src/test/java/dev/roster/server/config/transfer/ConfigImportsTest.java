@@ -337,13 +337,13 @@ class ConfigImportsTest extends ImportFixture {
                 "{a=p: \"hunter2\"\nq: 1\n, b=<a>hunter3</a>, c=p=\\ with blanks \\\\ \n, d={\"p\": \"\\u00E4\\\"\"}}");
         assertThat(state(SHOP)).as("under another key").doesNotContainValue(state(OTHER).get("a"));
         assertThat(outcomes(copy(reader(OTHER, SHOP)))).allMatch(outcome -> outcome.endsWith(" UNCHANGED"));
-        assertThatThrownBy(() -> copy(reader(OTHER)))
+        assertThat(outcomes(copy(reader(OTHER))))
                 .as("whether a secret is the same is told to those only who may read it")
-                .isInstanceOf(ImportConflictException.class);
-        publish(OTHER, "a", DocumentFormat.YAML, "p: \"{secret}hunter4\"\nq: 1\n");
+                .allMatch(outcome -> outcome.endsWith(" SKIPPED"));
+        publish(OTHER, "a", DocumentFormat.YAML, "p: \"{secret}hunter4\"\nq: 2\n");
         assertThat(outcomes(copy(reader(OTHER, SHOP), ConflictChoice.NEW_VERSION))).contains("other/a CHANGED",
                 "other/b UNCHANGED");
-        assertThat(plain(SHOP)).isEqualTo(plain(OTHER));
+        assertThat(plain(SHOP)).containsEntry("a", "p: \"hunter2\"\nq: 2\n");
     }
 
     @Test
