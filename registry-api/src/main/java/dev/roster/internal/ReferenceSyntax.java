@@ -4,13 +4,19 @@ import java.util.regex.Pattern;
 
 /** Recognizes what looks like a reference to a secret store. Only the server decides whether it is one. */
 public final class ReferenceSyntax {
-    /** The names of stores. Their fixed beginnings keep other prefixes, such as <code>{bcrypt}</code>, ordinary text. */
+    /** The name of Roster's own store. */
+    public static final String OWN_STORE = "roster";
+
+    /** The names of external stores. Their fixed beginnings keep other prefixes, such as <code>{bcrypt}</code>, ordinary text. */
     public static final String STORE_NAME = "(?:vault|aws)(?:-[a-z0-9-]{1,32})?";
+    /** The name of any store. */
+    public static final String ANY_STORE = "(?:" + OWN_STORE + "|" + STORE_NAME + ")";
+
     /** The path of a secret. */
     public static final String PATH = "[\\w/.+=@!-]{1,200}";
     /** Finds one in an unparsed document, with the end marker of XML and plain text. */
-    public static final Pattern REFERENCE = Pattern.compile("(?<!\\$)\\{" + STORE_NAME + "}:?" + PATH
-            + "(?:#[^\\p{Cntrl}#{}\"']{1,100})?(?:\\{/" + STORE_NAME + "})?");
+    public static final Pattern REFERENCE = Pattern.compile("(?<!\\$)\\{" + ANY_STORE + "}:?" + PATH
+            + "(?:#[^\\p{Cntrl}#{}\"']{1,100})?(?:\\{/" + ANY_STORE + "})?");
 
     private ReferenceSyntax() {}
 

@@ -1,5 +1,6 @@
 package dev.roster.api.config;
 
+import dev.roster.api.secrets.ProposedSecret;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +25,13 @@ import org.jspecify.annotations.Nullable;
  * @param failure why it could not be published when it was due, null if that did not happen since it was changed
  * @param published what was published of it
  * @param history what was decided about it, oldest first; only when a single one is read
+ * @param secret the change that it makes in place of drafts, null if it changes items
  */
 public record ChangeSet(String namespace, long id, long number, String title, @Nullable String description,
         Status status, String author, Instant createdAt, String updatedBy, Instant updatedAt,
         List<ChangeSetDraft> drafts, List<ChangeSetVerdict> verdicts, @Nullable Instant publishAt,
         @Nullable String scheduledBy, @Nullable String failure, List<PublishedDraft> published,
-        @Nullable List<HistoryEntry> history) {
+        @Nullable List<HistoryEntry> history, @Nullable ProposedSecret secret) {
 
     public ChangeSet {
         drafts = List.copyOf(drafts);

@@ -1,5 +1,8 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.changeset.SecretChanges;
 import dev.roster.server.config.reference.OpenStores;
 import dev.roster.server.config.reference.SecretStores;
 import dev.roster.server.config.reference.StoreClient;
@@ -29,6 +32,11 @@ class ReferencesConfiguration {
     @Bean
     SecretStores secretStores(Store store, SecretVault vault, OpenStores clients, InstantSource clock) {
         return new SecretStores(store, vault, clients, clock);
+    }
+
+    @Bean
+    SecretChanges secretChanges(Store store, ConfigReleases releases, ChangeSets sets, InstantSource clock) {
+        return new SecretChanges(store, releases, sets, clock);
     }
 
     @Bean

@@ -7,6 +7,7 @@ import dev.roster.server.config.SealedVersions;
 import dev.roster.server.config.changeset.SealedDrafts;
 import dev.roster.server.config.git.SealedSources;
 import dev.roster.server.config.reference.OpenStores;
+import dev.roster.server.config.reference.OwnSecret;
 import dev.roster.server.config.reference.SealedBindings;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.KeyWrapping;
@@ -83,7 +84,7 @@ class SecretsConfiguration {
     KeyRotation keyRotation(Store store, SecretVault vault, Wrapping wrapping, InstantSource clock) {
         return new KeyRotation(store, vault, wrapping.keys(),
                 List.of(new SealedVersions(), new SealedDrafts(), new SealedSources(), new SealedBindings(),
-                        new ReferenceValues.Records(), new SealedCheckHeaders(store, vault)),
+                        new ReferenceValues.Records(), new SealedCheckHeaders(store, vault), new OwnSecret.Records()),
                 clock);
     }
 

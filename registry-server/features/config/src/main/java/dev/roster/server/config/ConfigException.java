@@ -35,6 +35,17 @@ public sealed class ConfigException extends ReportedException {
                 "Namespace " + namespace + " has no secret store " + name);
     }
 
+    /** Roster's own store has no secret of a name. */
+    public static ConfigException noSecret(NamespaceName namespace, String path) {
+        return new ConfigException(ProblemKind.NOT_FOUND, "Namespace " + namespace + " has no secret " + path);
+    }
+
+    /** A secret of Roster's own store has another number than a change of it expects. */
+    public static ConfigException secretChanged(String path, long number) {
+        return new ConfigException(ProblemKind.CONFLICT, "The secret " + path + " has been changed meanwhile, and now has number "
+                + number + ". Make the change again");
+    }
+
     /** Concurrent changes to an item have exhausted the retries. */
     public static ConfigException contended(ItemKey item) {
         return new ConfigException(ProblemKind.CONFLICT,

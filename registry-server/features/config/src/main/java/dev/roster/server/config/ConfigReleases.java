@@ -84,6 +84,7 @@ public final class ConfigReleases {
     private final Store store;
     private final ConfigMetrics metrics;
     private final WriteRules rules;
+    private final SecretVault vault;
     private final Upstream upstream;
     private final @Nullable LargeChanges large;
 
@@ -111,6 +112,7 @@ public final class ConfigReleases {
     public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault,
             Upstream upstream, @Nullable LargeChanges large, @Nullable PlannedReleases planned) {
         this.large = large;
+        this.vault = vault;
         this.upstream = upstream;
         this.rules = new WriteRules(clock, vault, planned);
         this.store = store;
@@ -314,9 +316,18 @@ public final class ConfigReleases {
      * @return one result per change, in plan order
      */
     public List<Published> commit(Function<ReadView, ChangePlan> planner) {
-        return commit(planner, (compares, operations) -> large == null
+        return commit(planner, this::propose);
+    }
+
+    /** Commits a transaction of any size, as it is. */
+    public TxnResult propose(List<Compare> compares, List<Operation> operations) {
+        return large == null
                 ? Outcome.await(store.commit(new Txn(compares, operations, List.of())))
-                : large.commit(compares, operations, (_, _) -> {}));
+                : large.commit(compares, operations, (_, _) -> {});
+    }
+
+    public SecretVault vault() {
+        return vault;
     }
 
     /**

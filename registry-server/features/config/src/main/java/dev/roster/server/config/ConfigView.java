@@ -1,6 +1,5 @@
 package dev.roster.server.config;
 
-import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
@@ -282,29 +281,15 @@ public final class ConfigView {
                 : release;
     }
 
-    /** Returns a reference of a document that has no value here, although its namespace has a secret store. */
+    /** Returns a reference of a document that has no value here, and that is not ordinary text for want of a store. */
     public Optional<SecretReference> missingValue(Release release) {
+        NamespaceName namespace = release.item().namespace();
         Set<SecretReference> resolved = ReferenceValues.of(view, release.item().secretPlace()).resolved();
-        return hasSecretStore(release.item().namespace())
-                ? SecretReference.allIn(release.entry().format(), release.content()).stream()
-                        .filter(one -> !resolved.contains(one)).findFirst()
-                : Optional.empty();
-    }
-
-    /** Rejects copying a reference into a namespace without a store, whose clients would get its text as their password. */
-    public void requireStoreForCopy(NamespaceName from, ItemKey to, Release copy) {
-        if (hasSecretStore(from) && !hasSecretStore(to.namespace())) {
-            String before = findRelease(to).map(Release::content).orElse("");
-            SecretReference.allIn(copy.entry().format(), copy.content()).stream()
-                    .filter(one -> !before.contains(one.toString())).findFirst().ifPresent(reference -> {
-                        throw new InvalidArgumentException("items", to.name(), "no reference such as " + reference
-                                + ", since " + to.namespace() + " has no secret store. Ask an admin to bind one");
-                    });
-        }
-    }
-
-    public boolean hasSecretStore(NamespaceName namespace) {
-        return ReferenceReader.hasStore(view, namespace);
+        return SecretReference.allIn(release.entry().format(), release.content()).stream()
+                .filter(one -> !resolved.contains(one) && (one.isOwn()
+                        ? view.count(ReferenceReader.ownKeys(namespace)) > 0
+                        : ReferenceReader.hasStore(view, namespace)))
+                .findFirst();
     }
 
     /** Returns the compares that hold while an item has the same versions and values as here. */

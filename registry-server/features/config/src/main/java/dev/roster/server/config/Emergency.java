@@ -108,7 +108,7 @@ public record Emergency(String by, String reason, long changeSet, boolean onCall
     }
 
     /** Records the action in the audit log as an emergency publication. */
-    void note(NamespaceName namespace) {
+    public void note(NamespaceName namespace) {
         AuditContext.rename(ACTION);
         AuditContext.handlesIncident();
         AuditContext.note("review in namespace " + namespace, "required", "left for afterwards: " + reason);

@@ -36,6 +36,6 @@ public record Release(ItemKey item, ReleaseEntry entry, String content, @Nullabl
 
     /** Returns the document with a mask in place of each secret and reference. */
     public String masked() {
-        return SecretText.mask(references == null ? content : ReferenceValues.mask(entry.format(), content));
+        return SecretText.mask(references == null ? content : references.mask(entry.format(), content));
     }
 }

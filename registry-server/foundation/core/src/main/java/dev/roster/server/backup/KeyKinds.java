@@ -42,7 +42,7 @@ public final class KeyKinds {
 
         /** It stays, and records what was stopped. The other data is brought in line with it. */
         STOP("config/flag-stops/", "config/gray-ended/", "config/changeset/", "canaries/",
-                "canary-versions/"),
+                "canary-versions/", "config/own-secret/"),
 
         /** It stays. */
         STAYS("audit/", "history/", "config/changeset-open/", "config/changeset-last/", "config/changeset-authors/",

@@ -7,9 +7,11 @@ import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An application identity (service account). It has the basic rights of an application without any grant.
@@ -66,6 +68,18 @@ public record Application(ApplicationName name, List<String> profiles, String cr
             profiles.forEach(profile -> grants.add(new Grant(Role.READER, Kind.ITEMS, item + "-" + profile)));
         }
         return grants;
+    }
+
+    /** Returns the application identity of a name, which may be any text. */
+    public static Optional<Application> find(ReadView view, NamespaceName namespace, String name) {
+        return view.find(StoredApplication.key(namespace, name))
+                .map(stored -> StoredApplication.of(stored).application());
+    }
+
+    /** Returns whether an item is named for this application and one of its profiles. */
+    public boolean hasProfileItem(String item) {
+        return Stream.concat(Stream.of(NO_PROFILE), profiles.stream())
+                .anyMatch(profile -> item.equals(name.name() + "-" + profile));
     }
 
     /** Returns the names of a namespace's applications. */

@@ -33,18 +33,24 @@ public final class Migrations {
 
     private static final KeyRange FORECASTS = KeyRange.prefix("config/forecasts/");
 
+    private static final KeyRange OWN_SECRETS = KeyRange.prefix("config/own-secret/");
+    private static final KeyRange CHANGE_SETS = KeyRange.prefix("config/changeset/");
+
     private Migrations() {}
 
     /** Returns whether the previous release cannot read what this one writes to a key. */
     public static boolean hasNewFormat(Key key) {
-        return REMEMBERED_OVERRIDES.contains(key) || ALL.stream().anyMatch(migration -> migration.keys().contains(key));
+        return REMEMBERED_OVERRIDES.contains(key) || OWN_SECRETS.contains(key) || ALL.stream().anyMatch(migration -> migration.keys().contains(key));
     }
 
-    /** Also knows the records that keep their old format unless they have a new field: a policy's data query, a group's secrets, a forecast's requirements. */
+    /**
+     * Also knows the records that keep their old format unless they have a new field: a policy's data query, a group's right to
+     * read secrets, a forecast's requirements, a change set's secret.
+     */
     public static boolean hasNewFormat(Key key, Value value) {
         return hasNewFormat(key) || (ROLLOUT_POLICIES.contains(key) && new ValueReader(value, 3).version() == 3)
-                || (GROUPS.contains(key) && new ValueReader(value, 2).version() == 2)
-                || (FORECASTS.contains(key) && new ValueReader(value, 2).version() == 2);
+                || ((GROUPS.contains(key) || FORECASTS.contains(key) || CHANGE_SETS.contains(key))
+                        && new ValueReader(value, 2).version() == 2);
     }
 
     /** Returns the value of a record in today's format. */

@@ -7,12 +7,15 @@ import dev.roster.api.config.ChangeSetVerdict;
 import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.HistoryEntry;
 import dev.roster.api.config.PublishedDraft;
+import dev.roster.api.secrets.ProposedSecret;
+import dev.roster.api.secrets.SecretChangeRequest;
 import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
 import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.reference.SecretChange;
 import dev.roster.server.history.Decision;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +39,7 @@ public final class ChangeSetRecords {
     }
 
     public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set, @Nullable List<Decision> history) {
+        SecretChange secret = set.about().secret();
         ChangeSetKey key = set.key();
         Schedule schedule = set.schedule();
         return new ChangeSet(key.namespace().value(), key.id(), set.number(), set.about().title(),
@@ -48,7 +52,11 @@ public final class ChangeSetRecords {
                         .toList(),
                 schedule == null ? null : schedule.at(), schedule == null ? null : schedule.by(), set.failure(),
                 set.published().stream().map(one -> new PublishedDraft(one.item().value(), one.version())).toList(),
-                history == null ? null : history.stream().map(ChangeSetRecords::entry).toList());
+                history == null ? null : history.stream().map(ChangeSetRecords::entry).toList(),
+                secret == null
+                        ? null
+                        : new ProposedSecret(secret.name().path(), SecretChangeRequest.Action.valueOf(secret.action().name()),
+                                secret.baseNumber(), secret.fields(), secret.sharedWith()));
     }
 
     /** Returns a change set as a list shows it. */

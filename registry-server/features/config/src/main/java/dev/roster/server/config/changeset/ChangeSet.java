@@ -3,6 +3,7 @@ package dev.roster.server.config.changeset;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.reference.SecretChange;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -111,9 +112,15 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
         return drafts.stream().filter(draft -> draft.item().equals(item)).findFirst();
     }
 
-    /** Returns the items that it is to change, and those that it has changed. */
+    /** Returns whether it has anything to publish. */
+    boolean hasChanges() {
+        return !drafts.isEmpty() || about.secret() != null;
+    }
+
+    /** Returns the items that it is to change, and those that it has changed; for a secret, the item whose roles apply. */
     public List<ItemName> items() {
-        return Stream.concat(drafts.stream().map(DraftEntry::item), published.stream().map(PublishedDraft::item))
+        SecretChange secret = about.secret();
+        return secret != null ? List.of(secret.name().owner().name()) : Stream.concat(drafts.stream().map(DraftEntry::item), published.stream().map(PublishedDraft::item))
                 .distinct().toList();
     }
 
@@ -160,12 +167,13 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
     }
 
     /**
-     * The title and description of a change set.
+     * What a change set is about. This stays as it was created.
      *
      * @param title 1 to {@value #MAX_TITLE} characters
      * @param description to {@value #MAX_DESCRIPTION} characters, null if there is none
+     * @param secret the change that it makes in place of drafts, null if it changes items
      */
-    public record About(String title, @Nullable String description) {
+    public record About(String title, @Nullable String description, @Nullable SecretChange secret) {
 
         public static final int MAX_TITLE = 200;
 
@@ -180,6 +188,10 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
                 throw new InvalidArgumentException("description", description,
                         "at most " + MAX_DESCRIPTION + " characters");
             }
+        }
+
+        public About(String title, @Nullable String description) {
+            this(title, description, null);
         }
 
         private static boolean isUnicode(String text) {

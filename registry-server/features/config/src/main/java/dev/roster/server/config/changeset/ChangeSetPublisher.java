@@ -23,6 +23,7 @@ import dev.roster.server.config.changeset.ChangeSetException.ChangeSetNotFoundEx
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetStateException;
 import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundException;
 import dev.roster.server.config.changeset.ChangeSetException.NotApprovedException;
+import dev.roster.server.config.reference.SecretChange;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.history.Decision;
 import dev.roster.server.history.DecisionHistory;
@@ -37,8 +38,11 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.OptimisticChange;
+import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -50,6 +54,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -267,16 +272,25 @@ public final class ChangeSetPublisher {
 
     private ChangeSet publish(ChangeSetKey key, Caller author, Set<ItemName> items, @Nullable Emergency emergency,
             UnaryOperator<ItemChange> finish, Check check) {
-        List<ChangeSet> result = new ArrayList<>();
-        releases.commit(view -> {
+        Function<ReadView, ChangeSet> checked = view -> {
             ChangeSet set = ChangeSetUpdate.read(view, key);
             ChangeSetUpdate.requireAll(author, Role.EDITOR, set);
             check.check(view, set);
             requireDrafts(set);
-            ReviewRules rules = NamespaceRules.read(view, key.namespace());
             if (emergency == null) {
                 requireApproved(view, set);
             }
+            return set;
+        };
+        SecretChange secret = ChangeSetUpdate.find(store.view(), key)
+                .orElseGet(() -> ChangeSetUpdate.read(Outcome.await(store.linearizableView()), key)).about().secret();
+        if (secret != null) {
+            return publish(secret, author, emergency, checked);
+        }
+        List<ChangeSet> result = new ArrayList<>();
+        releases.commit(view -> {
+            ChangeSet set = checked.apply(view);
+            ReviewRules rules = NamespaceRules.read(view, key.namespace());
             List<DraftEntry> chosen = chosen(set, items);
             List<ItemChange> changes = chosen.stream().map(entry -> Drafts.change(view, set, entry)).map(finish)
                     .toList();
@@ -294,6 +308,23 @@ public final class ChangeSetPublisher {
                     .exempt(Approvals.suffice(view, set, rules) ? Exemption.APPROVED : null);
         });
         return result.getFirst();
+    }
+
+    private ChangeSet publish(SecretChange secret, Caller author, @Nullable Emergency emergency,
+            Function<ReadView, ChangeSet> checked) {
+        return OptimisticChange.byThePresent(store, view -> {
+            ChangeSet set = checked.apply(view);
+            ChangeSet next = next(view, set, List.of(), List.of(), author.name());
+            String sealed = ChangeSetRecord
+                    .readText(view.find(ChangeSetKeys.draft(set.key(), secret.name().owner().name())).orElseThrow());
+            boolean approved = Approvals.suffice(view, set, NamespaceRules.read(view, set.key().namespace()));
+            return SecretChanges.commit(releases, view, secret,
+                    secret.decide(view, releases.vault(), sealed, set.author(), clock.instant()),
+                    approved ? null : emergency,
+                    new Txn(unchanged(view, set.key()), operations(view, set, List.of(), next), List.of()))
+                            ? Optional.of(next)
+                            : Optional.empty();
+        }).orElseThrow(() -> ConfigException.contended(secret.name().owner()));
     }
 
     private ChangeSet next(ReadView view, ChangeSet set, List<DraftEntry> chosen, List<ReleaseEntry> versions,
@@ -386,7 +417,7 @@ public final class ChangeSetPublisher {
     }
 
     private static void requireDrafts(ChangeSet set) {
-        if (set.drafts().isEmpty()) {
+        if (!set.hasChanges()) {
             throw new ChangeSetStateException(set.key(), set.status(), "with a draft");
         }
     }

@@ -8,26 +8,36 @@ import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.config.changeset.ChangeSet.Status;
 import dev.roster.server.config.changeset.ChangeSet.Verdict;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.reference.SecretChange;
+import dev.roster.server.config.reference.SecretName;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes and decodes stored change sets. Format version 1; a golden test guards the bytes. */
+/** Encodes and decodes stored change sets. Format version 1, or 2 with the change of a secret; a golden test guards the bytes. */
 final class ChangeSetRecord {
     private static final int VERSION = 1;
+    private static final int WITH_SECRET = 2;
 
     private ChangeSetRecord() {}
 
     static Value write(ChangeSet set) {
-        ValueWriter writer = new ValueWriter(VERSION)
+        SecretChange secret = set.about().secret();
+        ValueWriter writer = new ValueWriter(secret == null ? VERSION : WITH_SECRET)
                 .number(set.number())
                 .text(set.about().title())
-                .optionalText(set.about().description())
-                .choice(set.status())
+                .optionalText(set.about().description());
+        if (secret != null) {
+            writer.text(secret.name().path()).choice(secret.action()).number(secret.baseNumber()).texts(secret.fields())
+                    .flag(secret.sharedWith() != null);
+            Optional.ofNullable(secret.sharedWith()).ifPresent(writer::texts);
+        }
+        writer.choice(set.status())
                 .text(set.author())
                 .instant(set.createdAt())
                 .text(set.updatedBy())
@@ -49,15 +59,23 @@ final class ChangeSetRecord {
     }
 
     static ChangeSet read(KeyValue stored) {
-        ValueReader reader = new ValueReader(stored.value(), VERSION);
-        ChangeSet set = new ChangeSet(ChangeSetKeys.readSet(stored.key()), reader.number("number"),
-                new About(reader.text("title"), reader.optionalText("description")),
+        ValueReader reader = new ValueReader(stored.value(), WITH_SECRET);
+        ChangeSetKey key = ChangeSetKeys.readSet(stored.key());
+        ChangeSet set = new ChangeSet(key, reader.number("number"),
+                new About(reader.text("title"), reader.optionalText("description"),
+                        reader.version() == WITH_SECRET ? secret(key, reader) : null),
                 reader.choice("status", Status.class), reader.text("author"), reader.instant("createdAt"),
                 reader.text("updatedBy"), reader.instant("updatedAt"), drafts(reader), verdicts(reader),
                 reader.flag("scheduled") ? new Schedule(reader.instant("publishAt"), reader.text("scheduledBy")) : null,
                 reader.optionalText("failure"), published(reader));
         reader.end();
         return set;
+    }
+
+    private static SecretChange secret(ChangeSetKey key, ValueReader reader) {
+        return new SecretChange(SecretName.of(key.namespace(), reader.text("path")),
+                reader.choice("action", SecretChange.Action.class), reader.number("baseNumber"), reader.texts("fields"),
+                reader.flag("shared") ? reader.texts("sharedWith") : null);
     }
 
     static Value writeText(String text) {

@@ -63,7 +63,7 @@ public final class ChangeSetReviews {
                 : ChangeSetPublisher.checkedSchedule(caller, publishAt, clock.instant());
         return move(caller, key, expectedNumber, Kind.PROPOSED, null, Set.of(Status.OPEN), "open, with a draft",
                 (set, now) -> {
-                    if (set.drafts().isEmpty()) {
+                    if (!set.hasChanges()) {
                         throw new ChangeSetStateException(key, set.status(), "open, with a draft");
                     }
                     return set.with(Status.IN_REVIEW, caller.name(), now).withVerdicts(List.of())

@@ -301,6 +301,9 @@ public final class ChangeSets {
      * @param caller null for the server
      */
     ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change, @Nullable Caller caller) {
+        if (set.about().secret() != null) {
+            throw new InvalidArgumentException("changeSet", set.key().id(), "a change set of items; this one changes a secret");
+        }
         SecretVault.Sealed sealed = sealed(view, set, change, rules.judge(view, caller));
         Draft draft = Drafts.of(change, sealed.content(), set.updatedBy(), set.updatedAt());
         List<DraftEntry> drafts = new ArrayList<>(set.drafts());

@@ -14,7 +14,7 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,18 +73,26 @@ public final class NewerValues {
         Optional<ReferenceValues> amend(ReferenceValues old, Revision taken) {
             ReferenceValues own = ReferenceValues.of(present, old.place());
             Map<SecretReference, Copy> newer = newer(old, copies(own));
-            if (newer.isEmpty()) {
-                return Optional.empty();
-            }
             Map<SecretPlace, Map<String, String>> opened = new HashMap<>();
             Map<SecretReference, String> values = new HashMap<>();
+            List<Instant> times = new ArrayList<>(newer.values().stream().map(Copy::readAt).toList());
+            // Roster's own store has stayed as it is at present.
+            old.resolved().forEach(reference -> OwnSecret.find(backup, old.place().namespace(), reference)
+                    .filter(secret -> secret.reaches(old.place().item())).ifPresent(secret -> {
+                        Optional.ofNullable(secret.open(vault).last().get(reference.field()))
+                                .ifPresent(value -> values.put(reference, value));
+                        times.add(secret.changedAt());
+                    }));
+            if (times.isEmpty()) {
+                return Optional.empty();
+            }
             newer.forEach((reference, copy) -> values.put(reference, Objects.requireNonNull(opened
                     .computeIfAbsent(copy.holder.place(), _ -> copy.holder.open(vault)).get(reference.toString()))));
             // With the revision that they have, clients see no change, and none is restarted.
             long rotated = own.rotated() > taken.value() && own.resolved().containsAll(old.resolved())
                     ? own.rotated()
                     : backup.revision().value();
-            Instant readAt = newer.values().stream().map(Copy::readAt).max(Comparator.naturalOrder()).orElseThrow();
+            Instant readAt = Collections.max(times);
             return old.updated(vault.ofBackup(old.place().namespace(), backup), present, values, _ -> false, readAt,
                     new ArrayList<>()).filter(next -> !next.equals(old))
                     .map(next -> new ReferenceValues(next.place(), rotated, next.entries(), next.sealed()));

@@ -1,9 +1,14 @@
 package dev.roster.server.config.reference;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemHistory;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.secret.ReferenceReader;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretException;
@@ -11,6 +16,7 @@ import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.platform.Sha256;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -148,7 +154,31 @@ public final class OpenStores implements ReferenceReader.Factory, AutoCloseable 
         }
 
         @Override
+        public boolean isKnown(NamespaceName namespace, SecretReference reference) {
+            return reference.isOwn()
+                    ? OwnSecret.find(view, namespace, reference).isPresent()
+                    : view.find(ReferenceReader.storeKey(namespace, reference.store()))
+                            .or(() -> view.find(ReferenceReader.removedKey(namespace, reference.store()))).isPresent();
+        }
+
+        @Override
+        public boolean isStored(SecretPlace place, String value) {
+            return new ItemHistory(new ConfigView(view), ItemKey.of(place)).releases()
+                    .anyMatch(version -> SecretReference.isIn(version.entry().format(), version.content(), value));
+        }
+
+        @Override
+        public Compare unchanged(NamespaceName namespace, SecretReference reference) {
+            return Compare.unchanged(view, SecretName.of(namespace, reference).map(OwnSecret::key)
+                    .orElseGet(() -> ReferenceReader.storeKey(namespace, reference.store())));
+        }
+
+        @Override
         public void requireAllowed(SecretPlace place, SecretReference reference) {
+            if (reference.isOwn()) {
+                OwnReferences.requireAllowed(view, place, reference);
+                return;
+            }
             StoreBinding binding = binding(place.namespace(), reference.store());
             if (!binding.allows(place.item(), reference)) {
                 List<String> paths = binding.pathsOf(place.item());
@@ -168,6 +198,9 @@ public final class OpenStores implements ReferenceReader.Factory, AutoCloseable 
 
         @Override
         public String read(NamespaceName namespace, SecretReference reference) {
+            if (reference.isOwn()) {
+                return OwnReferences.read(view, vault, namespace, reference);
+            }
             StoreBinding binding = binding(namespace, reference.store());
             requireRoom(binding, reference);
             Read read = reads.computeIfAbsent(binding.key().utf8() + '/' + reference.path(),
@@ -215,7 +248,8 @@ public final class OpenStores implements ReferenceReader.Factory, AutoCloseable 
                             .orElseThrow(() -> new ReferenceReader.RejectedException(
                                     "namespace " + namespace + " has no secret store " + name,
                                     StoreBinding.all(view, ReferenceReader.storeKeys(namespace)).stream()
-                                            .map(one -> "{" + one.name() + "}").collect(Collectors.joining(" or ")),
+                                            .map(one -> "{" + one.name() + "} or ").collect(Collectors.joining())
+                                            + "{roster}, or that an admin binds " + name,
                                     false)));
         }
     }

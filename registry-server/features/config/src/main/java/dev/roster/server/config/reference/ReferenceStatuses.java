@@ -14,6 +14,7 @@ import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.ReadView;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -57,10 +58,21 @@ public final class ReferenceStatuses {
                         .map(one -> one.getKey().status(binding.name(), one.getValue())));
     }
 
-    /** Returns those that cannot be refreshed. Cheap while there are none. */
+    /** Returns the items that refer to each path of Roster's own store. */
+    public Map<String, List<String>> users(NamespaceName namespace) {
+        Map<String, List<String>> users = new HashMap<>();
+        for (ReferenceValues values : ReferenceValues.all(view, namespace)) {
+            values.entries().stream().filter(entry -> entry.reference().isOwn() && isUsed(view, values.place(), entry))
+                    .map(entry -> entry.reference().path()).distinct()
+                    .forEach(path -> users.computeIfAbsent(path, _ -> new ArrayList<>()).add(values.place().item()));
+        }
+        return users;
+    }
+
+    /** Returns those that cannot be refreshed. Cheap while there are none, and Roster's own store is empty. */
     public List<ReferenceStatus> failing(NamespaceName namespace) {
         return StoreBinding.all(view, ReferenceReader.storeKeys(namespace)).stream()
-                .allMatch(binding -> state(binding).failures().isEmpty())
+                .allMatch(binding -> state(binding).failures().isEmpty()) && view.count(ReferenceReader.ownKeys(namespace)) == 0
                         ? List.of()
                         : all(namespace).stream().filter(status -> status.failure() != null).toList();
     }
@@ -80,7 +92,7 @@ public final class ReferenceStatuses {
         List<Entry> used = values.entries().stream().filter(entry -> isUsed(view, place, entry)).toList();
         return used.stream().map(entry -> {
             SecretReference reference = entry.reference();
-            StoreFailure failure = bindings
+            StoreFailure failure = reference.isOwn() ? ownFailure(place, reference).orElse(null) : bindings
                     .computeIfAbsent(ReferenceReader.storeKey(place.namespace(), reference.store()),
                             key -> view.find(key).map(StoreBinding::read))
                     .flatMap(binding -> failure(binding, place.item(), reference, used)).orElse(null);
@@ -88,6 +100,20 @@ public final class ReferenceStatuses {
                     entry.changedAt() == null ? State.UNRESOLVED : failure == null ? State.CURRENT : State.STALE,
                     entry.changedAt(), values.rotated(), failure);
         }).toList();
+    }
+
+    /** A restore can bring back a reference to a secret that has been deleted. */
+    private Optional<StoreFailure> ownFailure(SecretPlace place, SecretReference reference) {
+        return OwnSecret.find(view, place.namespace(), reference).map(secret -> {
+            if (!secret.reaches(place.item())) {
+                return new StoreFailure(StoreFailure.Cause.NOT_ALLOWED,
+                        "The secret " + secret.name() + " is no longer shared with item " + place.item(), secret.changedAt());
+            }
+            return secret.fields().contains(reference.field())
+                    ? null
+                    : new StoreFailure(StoreFailure.Cause.NOT_FOUND, "The secret " + reference + " has been deleted",
+                            secret.changedAt());
+        });
     }
 
     /** A missing field holds back the others of its secret. */

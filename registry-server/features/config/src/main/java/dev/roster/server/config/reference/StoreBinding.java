@@ -70,7 +70,7 @@ record StoreBinding(NamespaceName namespace, String name, long number, Instant c
                 .flatMap(rule -> rule.paths().stream()).toList();
     }
 
-    private static boolean matches(String pattern, String name) {
+    static boolean matches(String pattern, String name) {
         return pattern.endsWith("*") ? name.regionMatches(0, pattern, 0, pattern.length() - 1) : name.equals(pattern);
     }
 

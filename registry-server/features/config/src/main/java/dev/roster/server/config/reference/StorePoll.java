@@ -124,8 +124,9 @@ final class StorePoll {
         version.ifPresent(release -> noteMalformed(release, now));
         List<SecretReference> all = version.stream()
                 .flatMap(release -> SecretReference.allIn(release.entry().format(), release.content()).stream()
-                        .filter(one -> view.find(ReferenceReader.storeKey(release.item().namespace(), one.store()))
-                                .isPresent()))
+                        .filter(one -> one.isOwn()
+                                ? ReferenceValues.of(view, release.item().secretPlace()).resolved().contains(one)
+                                : view.find(ReferenceReader.storeKey(release.item().namespace(), one.store())).isPresent()))
                 .toList();
         return all.size() > SecretVault.MAX_SECRETS ? List.of() : all;
     }

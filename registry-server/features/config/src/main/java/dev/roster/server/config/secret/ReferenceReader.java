@@ -1,6 +1,7 @@
 package dev.roster.server.config.secret;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
@@ -10,6 +11,9 @@ public interface ReferenceReader {
 
     /** Where the stores' settings are kept, by namespace and name. */
     String STORES = "config/secret-store/";
+
+    /** Where the secrets of Roster's own store are kept, by namespace and path. */
+    String OWN_SECRETS = "config/own-secret/";
 
     /** Creates a reader for each decision. */
     interface Factory {
@@ -29,13 +33,26 @@ public interface ReferenceReader {
         return KeyRange.prefix(STORES + namespace + '/');
     }
 
-    /** Returns whether a namespace has a store. Without one, references are ordinary text. */
+    static KeyRange ownKeys(NamespaceName namespace) {
+        return KeyRange.prefix(OWN_SECRETS + namespace + '/');
+    }
+
+    /** Returns whether a namespace has an external store. */
     static boolean hasStore(ReadView view, NamespaceName namespace) {
         return !view.read(storeKeys(namespace), 1).keys().isEmpty();
     }
 
+    /** Returns whether the store of a reference is or was bound; for Roster's own, whether the secret has ever been set. */
+    boolean isKnown(NamespaceName namespace, SecretReference reference);
+
+    /** Returns whether a retained version of an item has a value that looks like a reference. */
+    boolean isStored(SecretPlace place, String value);
+
     /** Throws {@link RejectedException} unless an item may have a reference. Does not contact the store. */
     void requireAllowed(SecretPlace place, SecretReference reference);
+
+    /** Returns the compare that holds while a decision about a reference stays right. */
+    Compare unchanged(NamespaceName namespace, SecretReference reference);
 
     /** Returns the value of an allowed reference, or throws {@link RejectedException}. */
     String read(NamespaceName namespace, SecretReference reference);

@@ -5,6 +5,7 @@ import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.secret.ReferenceValues.Use;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.store.Compare;
@@ -16,8 +17,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * down. For one view; not thread-safe.
  */
 public final class ReferenceRules {
+
+    /** Tells a reference from a sentence or a URL template that begins with the same word in braces. */
+    private static final Pattern SHAPE = Pattern.compile("}:?\\w|#\\w");
 
     private final ReadView view;
     private final SecretVault vault;
@@ -55,16 +62,10 @@ public final class ReferenceRules {
     /** Returns the warning for a text that is probably meant as a reference, but that clients get as it is. */
     public static Optional<DocumentError> warning(ReadView view, NamespaceName namespace, DocumentFormat format,
             String content) {
-        if (ReferenceReader.hasStore(view, namespace)) {
-            return SecretReference.MISSPELLED.matcher(content).results().findFirst()
-                    .map(match -> DocumentError.at(content, match.start(),
-                            "this looks like a reference, but names no secret store, so clients get it as text",
-                            "a store's name in lower case, such as {vault} or {aws}"));
-        }
-        return ReferenceValues.valid(format, content).stream().findFirst()
-                .map(text -> DocumentError.at(content, text.start(),
-                        "the namespace has no secret store, so clients get this reference as text",
-                        "a store that an admin has bound to the namespace"));
+        return SecretReference.MISSPELLED.matcher(content).results().findFirst()
+                .map(match -> DocumentError.at(content, match.start(),
+                        "this looks like a reference, but names no secret store, so clients get it as text",
+                        "a store's name in lower case, such as {roster}, {vault} or {aws}"));
     }
 
     /** Rejects a document as {@link #decide} would. */
@@ -81,29 +82,10 @@ public final class ReferenceRules {
         if (stores == null || !applyTo(place.item())) {
             return new Decision(List.of(), null);
         }
-        if (!ReferenceReader.hasStore(view, place.namespace())) {
-            requireNoRemovedStore(place, format, content);
-            return new Decision(SecretReference.mayBeIn(content)
-                    ? List.of(new Compare(ReferenceReader.storeKeys(place.namespace()), Compare.Field.VERSION,
-                            Compare.Relation.EQUAL, 0, null))
-                    : List.of(), null);
-        }
         if (reader == null) {
             reader = stores.open(view, vault);
         }
         return new Version(reader, place, content).decide(SecretReference.find(format, content), use, now);
-    }
-
-    /** Otherwise a rollback would give clients the text of a reference as their password. */
-    private void requireNoRemovedStore(SecretPlace place, DocumentFormat format, String content) {
-        for (DocumentText text : ReferenceValues.valid(format, content)) {
-            String store = SecretReference.at(text).orElseThrow().store();
-            if (view.find(ReferenceReader.removedKey(place.namespace(), store)).isPresent()) {
-                throw new MisplacedSecretException(place,
-                        DocumentError.at(content, text.start(), "the secret store " + store + " has been removed",
-                                "a value in place of the reference, or that an admin binds the store again"));
-            }
-        }
     }
 
     private final class Version {
@@ -119,12 +101,16 @@ public final class ReferenceRules {
             this.content = content;
         }
 
-        Decision decide(List<DocumentText> texts, Use use, Instant now) {
+        Decision decide(List<DocumentText> found, Use use, Instant now) {
+            ReferenceValues before = ReferenceValues.of(view, place);
+            if (found.isEmpty() && before.entries().isEmpty()) {
+                return new Decision(List.of(), null);
+            }
+            List<DocumentText> texts = found.stream().filter(text -> !isOrdinary(text)).toList();
             if (texts.size() > SecretVault.MAX_SECRETS) {
                 throw rejection(texts.getLast(), "found too many references", "at most " + SecretVault.MAX_SECRETS,
                         false);
             }
-            ReferenceValues before = ReferenceValues.of(view, place);
             ReferenceValues next = before.usedBy(texts.stream().map(this::allowed).toList(), use, now);
             compares.add(Compare.unchanged(view, ReferenceValues.key(place)));
             if (!texts.isEmpty() && !(next.equals(before) && before.resolved().containsAll(places.keySet()))) {
@@ -139,6 +125,24 @@ public final class ReferenceRules {
             return new Decision(List.copyOf(compares), next.equals(before) ? null : next);
         }
 
+        /**
+         * Returns whether a value stays text. That is so only if nothing here could resolve it, and it either has not the shape
+         * of a reference or was stored as text before.
+         */
+        private boolean isOrdinary(DocumentText text) {
+            Matcher marker = ReferenceMarker.PATTERN.matcher(text.value());
+            if (!marker.find()) {
+                // The document has too many properties to be searched.
+                return ReferenceValues.of(view, place).entries().isEmpty()
+                        && !ReferenceReader.hasStore(view, place.namespace()) && stores.isStored(place, text.value());
+            }
+            SecretReference reference = SecretReference.at(text)
+                    .orElseGet(() -> new SecretReference(marker.group(1), "", ""));
+            compares.add(stores.unchanged(place.namespace(), reference));
+            return !stores.isKnown(place.namespace(), reference)
+                    && (!SHAPE.matcher(text.value()).find() || stores.isStored(place, text.value()));
+        }
+
         private SecretReference allowed(DocumentText text) {
             SecretReference reference = SecretReference.at(text).orElseThrow(() -> text.value().isEmpty()
                     ? rejection(text, "found too many properties", "fewer in a document with references", false)
@@ -149,7 +153,7 @@ public final class ReferenceRules {
                 throw rejection(text, e.problem, e.expected, e.temporary);
             }
             places.putIfAbsent(reference, text);
-            compares.add(Compare.unchanged(view, ReferenceReader.storeKey(place.namespace(), reference.store())));
+            compares.add(stores.unchanged(place.namespace(), reference));
             return reference;
         }
 
@@ -158,17 +162,24 @@ public final class ReferenceRules {
             Set<SecretReference> known = before.resolved();
             List<SecretReference> missing = places.keySet().stream().filter(one -> !known.contains(one)).toList();
             Map<SecretReference, String> values = new HashMap<>();
+            Map<SecretReference, ReferenceReader.RejectedException> failures = new LinkedHashMap<>();
             Stream.concat(places.keySet().stream(), known.stream()).distinct()
                     .filter(one -> missing.stream().anyMatch(one::isBeside)).forEach(reference -> {
                         try {
                             values.put(reference, stores.read(place.namespace(), reference));
                         } catch (ReferenceReader.RejectedException e) {
-                            DocumentText text = places.get(reference);
-                            if (text != null) {
-                                throw rejection(text, e.problem, e.expected, e.temporary);
+                            if (places.containsKey(reference)) {
+                                failures.put(reference, e);
                             }
                         }
                     });
+            failures.forEach((reference, first) -> {
+                String others = failures.keySet().stream().skip(1).limit(10).map(SecretReference::toString)
+                        .collect(Collectors.joining(", "));
+                throw rejection(Objects.requireNonNull(places.get(reference)),
+                        first.problem + (others.isEmpty() ? "" : ". These have no value either: " + others),
+                        first.expected, first.temporary);
+            });
             return values;
         }
 

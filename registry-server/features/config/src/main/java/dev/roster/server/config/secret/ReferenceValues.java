@@ -114,7 +114,7 @@ public record ReferenceValues(SecretPlace place, long rotated, List<Entry> entri
     /** Returns whether these values are to be put into a document. It is parsed only if the item's current version needs none. */
     public boolean areUsedIn(DocumentFormat format, String content) {
         return entries.stream().anyMatch(entry -> entry.use == Use.CURRENT && entry.changedAt != null)
-                || (!resolved().isEmpty() && !valid(format, content).isEmpty());
+                || (!resolved().isEmpty() && !referencesIn(format, content).isEmpty());
     }
 
     /** Returns these values after a version with some references has become current or staged. */
@@ -216,7 +216,7 @@ public record ReferenceValues(SecretPlace place, long rotated, List<Entry> entri
                 .map(Entry::reference).collect(Collectors.toSet());
         // One pass, so that no value is taken for a reference or an encrypted secret.
         List<DocumentText> texts = Stream
-                .concat(valid(format, content).stream()
+                .concat(referencesIn(format, content).stream()
                         .filter(text -> !unresolved.contains(SecretReference.at(text).orElseThrow())),
                         SecretText.hasToken(content)
                                 ? SecretVault.texts(format, content, false).stream()
@@ -229,8 +229,15 @@ public record ReferenceValues(SecretPlace place, long rotated, List<Entry> entri
     }
 
     /** Returns a document with a mask in place of each reference. */
-    public static String mask(DocumentFormat format, String content) {
-        return SecretVault.replace(content, valid(format, content), _ -> DocumentSecrets.mask(format));
+    public String mask(DocumentFormat format, String content) {
+        return SecretVault.replace(content, referencesIn(format, content), _ -> DocumentSecrets.mask(format));
+    }
+
+    /** Leaves out text that only looks like a reference to Roster's own store, as earlier releases could store it. */
+    private List<DocumentText> referencesIn(DocumentFormat format, String content) {
+        Set<SecretReference> resolved = resolved();
+        return valid(format, content).stream().filter(text -> SecretReference.at(text)
+                .filter(reference -> !reference.isOwn() || resolved.contains(reference)).isPresent()).toList();
     }
 
     static List<DocumentText> valid(DocumentFormat format, String content) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A value that names a secret in an external store, such as <code>{vault}shop/db#password</code>.
+ * A value that names a secret in a store, such as <code>{vault}shop/db#password</code>.
  *
  * @param store the name under which the store is bound to the namespace
  * @param path without empty and relative segments, and without characters that a URL would have to encode
@@ -40,7 +40,7 @@ public record SecretReference(String store, String path, String field) {
 
     /** Returns false if a text certainly has no reference. */
     public static boolean mayBeIn(String text) {
-        return text.contains("{vault") || text.contains("{aws");
+        return text.contains("{vault") || text.contains("{aws") || text.contains("{roster}");
     }
 
     /** Parses and normalizes a value; empty if it is no valid reference. */
@@ -73,6 +73,11 @@ public record SecretReference(String store, String path, String field) {
                 .findFirst().map(text -> DocumentError.at(content, text.start(), "a malformed reference", SYNTAX));
     }
 
+    /** Returns whether a document has a value that is meant as a reference. */
+    public static boolean isIn(DocumentFormat format, String content, String value) {
+        return find(format, content).stream().anyMatch(text -> text.value().equals(value));
+    }
+
     static Optional<SecretReference> at(DocumentText text) {
         return text.hasPlace() ? parse(text.value()) : Optional.empty();
     }
@@ -92,6 +97,11 @@ public record SecretReference(String store, String path, String field) {
                 || (mayBeIn(value) && !value.startsWith(SecretText.MARK) && INSIDE.matcher(value).find()));
         // The part that was not read may have references too.
         return found.complete() ? found.texts() : List.of(new DocumentText("", "", 0, -1, 1, 1));
+    }
+
+    /** Returns whether it names a secret of Roster's own store. */
+    public boolean isOwn() {
+        return store.equals(ReferenceSyntax.OWN_STORE);
     }
 
     /** Returns whether both are fields of one secret, which only change together. */

@@ -3,7 +3,6 @@ package dev.roster.server.config.promotion;
 import dev.roster.internal.CipherMask;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ChangePlan;
-import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.FlagStops;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
@@ -198,7 +197,6 @@ final class PromotionPlan {
             }
             Release next = draft.get();
             count(next.content());
-            new ConfigView(space.view).requireStoreForCopy(route.from(), key, next);
             SecretText.tokens(next.content()).stream().filter(moved::containsKey).forEach(movedSecrets::add);
             String content = DocumentSecrets.mark(next.entry().format(), next.content(), moved);
             Publication publication = new Publication(next.entry().format(), content, comment);

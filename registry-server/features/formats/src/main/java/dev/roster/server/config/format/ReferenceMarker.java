@@ -9,7 +9,7 @@ public final class ReferenceMarker {
     public static final String STORE_NAME = ReferenceSyntax.STORE_NAME;
 
     /** Its group is the name. It does not match a placeholder. */
-    public static final Pattern PATTERN = Pattern.compile("(?<!\\$)\\{(" + STORE_NAME + ")}");
+    public static final Pattern PATTERN = Pattern.compile("(?<!\\$)\\{(" + ReferenceSyntax.ANY_STORE + ")}");
 
     private ReferenceMarker() {}
 

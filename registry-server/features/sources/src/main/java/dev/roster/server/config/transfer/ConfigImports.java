@@ -131,7 +131,6 @@ public final class ConfigImports {
         for (ItemKey key : view.itemKeys(from, null, item -> caller.may(Role.READER, item.place()),
                 ImportLimits.MAX_ITEMS + 1)) {
             Release release = view.getRelease(key);
-            view.requireStoreForCopy(from, new ItemKey(to, key.name()), release);
             findings.add(key.toString(), key.name().value(), null, new Found(release.entry().format(),
                     marked(caller, release), ItemNotes.read(seen, key),
                     "item " + key + ", version " + release.entry().version(), SpecificProperties.read(seen, key)));
