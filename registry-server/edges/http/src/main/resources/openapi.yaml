@@ -3812,6 +3812,112 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/secrets:
+    get:
+      operationId: listSecrets
+      tags: [configuration]
+      summary: List the secrets of Roster's own store
+      description: |
+        Returns no values. Covers the secrets of the applications whose item the caller may read. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The secrets, by path
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NamedSecretPage'}
+              example:
+                {revision: 42, items: [{path: orders/db, number: 2, fields: [password, username], hasPrevious: true, sharedWith: [],
+                 items: [orders], changedAt: '2026-11-21T09:00:00Z', changedBy: admin}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/secret-changes:
+    post:
+      operationId: changeSecret
+      tags: [configuration]
+      summary: Set, revert or delete a secret
+      description: |
+        The items that refer to the secret get its new values in the same transaction, without a new version. Where review is
+        required, it requests the review of a change set, unless `emergency` gives a reason. Role editor on the item that is named
+        like the secret's application; admin for `sharedWith`.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SecretChangeRequest'}
+            example: {path: orders/db, fields: {username: orders, password: hunter2}}
+      responses:
+        '200':
+          description: What was changed, or the change set that waits for review
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecretChanged'}
+              example: {path: orders/db, number: 2, items: [orders]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/SecretNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/secret-moves:
+    post:
+      operationId: moveSecret
+      tags: [configuration]
+      summary: Move the value of a property into Roster's own store
+      description: |
+        Sets a new field of a secret, and publishes the item with the reference in place of the value. Where review is required,
+        it requests the review of that version. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SecretMoveRequest'}
+            example: {item: orders, property: spring.datasource.password}
+      responses:
+        '200':
+          description: What was changed, or the change set that waits for review
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecretMoved'}
+              example: {reference: '{roster}orders/datasource#password', version: 5}
+        '400': {$ref: '#/components/responses/InvalidDocument'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/ConfigNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/VersionMismatch'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/secret-references:
     get:
       operationId: listSecretReferences
@@ -9700,6 +9806,9 @@ components:
     SecretStoreNotFound:
       description: '`secret-store-not-found`: the namespace has no store of that name'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    SecretNotFound:
+      description: '`not-found`: the namespace has no such secret'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     GrayReleaseNotFound:
       description: '`gray-release-not-found`: there is none, or it is no longer kept'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
@@ -12071,6 +12180,71 @@ components:
         since: {type: string, format: date-time}
     StoreFailureCause:
       {type: string, enum: [unreachable, sealed, timeout, unauthenticated, denied, not_found, too_large, invalid, not_allowed, no_master_key]}
+    NamedSecret:
+      type: object
+      required: [path, number, fields, hasPrevious, sharedWith, items, changedAt, changedBy]
+      properties:
+        path: {type: string, description: 'Its application and name, such as `orders/db`'}
+        number: {type: integer, format: int64, description: Counts its changes}
+        fields: {type: array, items: {type: string}, description: Empty if it is deleted}
+        hasPrevious: {type: boolean, description: Whether there is a previous value to put back}
+        sharedWith: {type: array, items: {type: string}, description: Patterns of other items that may refer to it}
+        items: {type: array, items: {type: string}, description: Those that refer to it}
+        changedAt: {type: string, format: date-time}
+        changedBy: {type: string}
+    NamedSecretPage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/NamedSecret'}}
+        nextCursor: {type: string}
+    SecretChangeAction: {type: string, enum: [set, revert, delete]}
+    SecretChangeRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        path: {type: string, description: 'Its application and name, such as `orders/db`; required'}
+        action: {$ref: '#/components/schemas/SecretChangeAction'}
+        fields: {type: object, additionalProperties: {type: string}, description: The values to set; other fields stay}
+        sharedWith: {type: array, items: {type: string}, description: 'Replaces the other items that may refer to it: names, or their beginning and `*`'}
+        expectedNumber: {type: integer, format: int64, description: 'The number that the secret must have, 0 for a new one'}
+        comment: {type: string}
+        emergency: {type: string, description: Why it cannot wait for review}
+    SecretChanged:
+      type: object
+      required: [path, number, items]
+      properties:
+        path: {type: string}
+        number: {type: integer, format: int64}
+        items: {type: array, items: {type: string}, description: Those whose clients get a new value}
+        changeSet: {type: integer, format: int64, description: The one that waits for review}
+    SecretMoveRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        item: {type: string, description: Required}
+        property: {type: string, description: Required}
+        line: {type: integer, format: int32, description: Needed if several documents of the item have the property}
+        reference: {type: string, description: 'Such as `orders/db#password`; by default named after the application and the property'}
+        comment: {type: string}
+    SecretMoved:
+      type: object
+      required: [reference]
+      properties:
+        reference: {type: string}
+        version: {type: integer, format: int64, description: The item's new version}
+        changeSet: {type: integer, format: int64, description: The one that waits for review}
+    ProposedSecret:
+      type: object
+      description: What a change set does to a secret, in place of drafts
+      required: [path, action, baseNumber, fields]
+      properties:
+        path: {type: string}
+        action: {$ref: '#/components/schemas/SecretChangeAction'}
+        baseNumber: {type: integer, format: int64, description: It can be published only while the secret has this number}
+        fields: {type: array, items: {type: string}, description: Those that get a value}
+        sharedWith: {type: array, items: {type: string}}
     ReferenceStatus:
       type: object
       required: [item, reference, store, state, revision]
@@ -12142,6 +12316,7 @@ components:
         failure: {type: string, description: Why it could not be published when it was due}
         published: {type: array, items: {$ref: '#/components/schemas/PublishedDraft'}}
         history: {type: array, items: {$ref: '#/components/schemas/HistoryEntry'}, description: 'What was decided about it, oldest first; only when a single one is read'}
+        secret: {$ref: '#/components/schemas/ProposedSecret'}
     ChangeSetDraft:
       type: object
       required: [name, action, baseVersion, savedBy, savedAt]

@@ -23,7 +23,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
 
     /** The end of the key of the sentence that the page begins with. */
     public String verdict() {
-        if (!finished() && drafts.isEmpty()) {
+        if (!finished() && !hasChanges()) {
             return "empty";
         }
         if (!is(Status.REJECTED) && blocked()) {
@@ -91,12 +91,16 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
     }
 
     public boolean writes() {
-        return edits && is(Status.OPEN);
+        return edits && is(Status.OPEN) && set.secret() == null;
+    }
+
+    private boolean hasChanges() {
+        return !drafts.isEmpty() || set.secret() != null;
     }
 
     /** Not while a draft has to be edited, which would drop the review. */
     public boolean asks() {
-        return writes() && !drafts.isEmpty() && stale() == 0 && failing == 0;
+        return edits && is(Status.OPEN) && hasChanges() && stale() == 0 && failing == 0;
     }
 
     public boolean approves() {
@@ -116,7 +120,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
 
     /** Whether the user may publish those drafts that nothing is in the way of. */
     public boolean publishesSome() {
-        return edits && is(Status.OPEN, Status.APPROVED) && missing() == 0 && !drafts.isEmpty();
+        return edits && is(Status.OPEN, Status.APPROVED) && missing() == 0 && hasChanges();
     }
 
     public boolean publishes() {
@@ -140,7 +144,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
             case "reopen" -> edits && !finished() && !is(Status.OPEN);
             case "remove" -> writes() && drafted;
             case "part" -> publishesSome() && drafted && drafts.size() > 1;
-            case "emergency" -> admin && rules.reviewRequired() && missing() > 0 && !drafts.isEmpty() && !blocked()
+            case "emergency" -> admin && rules.reviewRequired() && missing() > 0 && hasChanges() && !blocked()
                     && is(Status.OPEN, Status.IN_REVIEW, Status.APPROVED);
             default -> false;
         };

@@ -15,7 +15,7 @@ enum Area {
     DASHBOARD("b", false), OVERVIEW("o", true), SERVICES("s", true, "maintenance", "dependencies", "registration"),
     /** How it runs. */
     CONFIGS("c", true, "editor", "effective", "compare", "imports", "exports", "copies", "git",
-            "plain-passwords"), FLAGS("v", true),
+            "plain-passwords", "secrets"), FLAGS("v", true),
     /** What is not live for all yet, and what has happened. */
     CHANGES("h", true, "releases", "emergencies", "replace"), ACTIVITY("y", true, "undo"),
     /** What programs store. */

@@ -21,7 +21,7 @@ public final class Texts {
             "configs", "delivery", "promotion",
             "editor", "table", "changes", "git", "namespaces", "coordination", "keys", "cluster", "datacenters",
             "audit", "canary", "activity", "apps",
-            "access", "code", "flags", "stores");
+            "access", "code", "flags", "stores", "secrets");
     static final String DIRECTORY = "dev/roster/console/texts/";
     private static final double[] ONE_AND_MORE = {1, ChoiceFormat.nextDouble(1)};
 

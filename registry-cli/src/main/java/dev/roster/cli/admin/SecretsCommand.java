@@ -15,9 +15,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Shows and replaces the keys that protect secrets of a running server. */
-@Command(name = "secrets", description = "Rotates the keys that protect secrets, and checks references to secret stores.", subcommands = {
-        ReferenceCommands.References.class, ReferenceCommands.Refresh.class}, footer = SecretsCommand.EXAMPLE)
+/** The commands for secrets. Its own actions show and replace the keys that protect them. */
+@Command(name = "secrets", description = "Sets secrets, checks references to them, and rotates the keys that protect them.", subcommands = {
+        OwnSecretCommands.ListSecrets.class, OwnSecretCommands.SetSecret.class, OwnSecretCommands.Revert.class,
+        OwnSecretCommands.Delete.class, OwnSecretCommands.Move.class, ReferenceCommands.References.class,
+        ReferenceCommands.Refresh.class}, footer = OwnSecretCommands.EXAMPLE)
 public final class SecretsCommand {
     static final String EXAMPLE = "%nExample: bin/roster secrets rotate shop";
     private static final JsonMapper JSON = JsonMapper.builder().build();

@@ -96,6 +96,11 @@ public final class DocumentOptions {
         }
     }
 
+    /** Reads a value from standard input, without the line break that ends it. */
+    public static String inputValue(Terminal terminal) throws IOException, Refused {
+        return decode("-", bytes(terminal, "-"), null).replaceFirst("\\r?\\n\\z", "");
+    }
+
     private static String itemOf(NamespaceApi api, String file) throws Refused {
         List<String> known = BaseRecord.read(Path.of(file)).items();
         String name = known.size() == 1 ? known.get(0) : itemByName(api, file);

@@ -137,8 +137,7 @@ final class EditCommands {
                 }
                 String value = parts[1];
                 if (value.equals("-")) {
-                    value = DocumentOptions.decode("-", DocumentOptions.bytes(terminal, "-"), null)
-                            .replaceFirst("\\r?\\n\\z", "");
+                    value = DocumentOptions.inputValue(terminal);
                     if (value.isEmpty()) {
                         throw new Refused("Standard input is empty. For an empty value, write " + parts[0] + "=.");
                     }

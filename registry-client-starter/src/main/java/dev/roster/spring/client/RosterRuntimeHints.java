@@ -246,7 +246,13 @@ import dev.roster.api.rollout.RolloutList;
 import dev.roster.api.rollout.RolloutSettings;
 import dev.roster.api.rollout.RolloutSettingsRequest;
 import dev.roster.api.rollout.RolloutStep;
+import dev.roster.api.secrets.NamedSecret;
+import dev.roster.api.secrets.ProposedSecret;
 import dev.roster.api.secrets.ReferenceStatus;
+import dev.roster.api.secrets.SecretChangeRequest;
+import dev.roster.api.secrets.SecretChanged;
+import dev.roster.api.secrets.SecretMoveRequest;
+import dev.roster.api.secrets.SecretMoved;
 import dev.roster.api.secrets.SecretStore;
 import dev.roster.api.secrets.SecretStoreRequest;
 import dev.roster.api.secrets.StoreAccess;
@@ -338,7 +344,9 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             StartReportRequest.class, StartAdvice.class, StartFailure.class, StartRequirements.class,
             RequiredProperty.class,
             ForecastRequest.class, ForecastGroup.class, PropertyForecast.class, PublishRequest.class,
-            ReferenceStatus.class, SecretStore.class, SecretStoreRequest.class, StoreAccess.class,
+            NamedSecret.class, ProposedSecret.class, SecretChangeRequest.class, SecretChanged.class,
+            SecretMoveRequest.class, SecretMoved.class, ReferenceStatus.class, SecretStore.class,
+            SecretStoreRequest.class, StoreAccess.class,
             StoreConnection.class, StoreFailure.class,
             GitCommit.class, GitFailure.class, GitRemark.class, GitSourceRequest.class, GitStatus.class,
             PublishRules.class, PublishRulesRequest.class, PublishedConfig.class, PublishedDraft.class,

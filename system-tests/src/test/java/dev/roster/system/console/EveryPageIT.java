@@ -60,7 +60,7 @@ class EveryPageIT {
             "/flags", "/flags/new", "/flags?set=orders", "/flags/orders/_segment",
             "/compare", "/changes", "/emergencies", "/plain-passwords", "/rules", "/git", "/git/settings",
             "/coordination", "/keys",
-            "/access", "/applications", "/stores", "/stores/settings");
+            "/access", "/applications", "/stores", "/stores/settings", "/secrets");
 
     @RegisterExtension
     static final CompanyConsole company = new CompanyConsole();

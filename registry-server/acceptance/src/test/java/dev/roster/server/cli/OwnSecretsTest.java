@@ -1,0 +1,186 @@
+package dev.roster.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.roster.api.security.User;
+import dev.roster.cli.command.ExitCode;
+import dev.roster.server.fixture.git.GitHost;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Roster's own secret store, by the command line and the API of a whole server. */
+@Timeout(120)
+class OwnSecretsTest extends CommandTest {
+
+    private static final String LOGIN = "user={roster}orders/db#username\npassword={roster}orders/db#password\n";
+
+    private User application;
+
+    @BeforeEach
+    void setTheLogin() {
+        application = user("application", "reader", true);
+        roster(0, "secrets set orders/db username=ann password=first-password");
+    }
+
+    private static String login(String user, String password) {
+        return "user=" + user + "\npassword=" + password + "\n";
+    }
+
+    private HttpResponse<String> publish(User author, String item, String content) {
+        return author.call("PUT", "/configs/" + item, "{" + document("properties", content) + "}");
+    }
+
+    @Test
+    void rotatesWithoutAVersionAndPutsThePreviousValueBack() {
+        long version = admin().publish("orders", "properties", LOGIN);
+        assertThat(application.content("orders")).isEqualTo(login("ann", "first-password"));
+
+        input = "second-password\r\n".getBytes(StandardCharsets.UTF_8);
+        assertThat(roster(0, "secrets set orders/db username=bob password")).contains("get the new value: orders");
+        roster(0, "secrets set orders/db password=second-password");
+        assertThat(application.content("orders")).isEqualTo(login("bob", "second-password"));
+        assertThat(application.read("/configs/orders").get("version").asLong()).isEqualTo(version);
+
+        roster(0, "secrets revert orders/db");
+        assertThat(application.content("orders")).as("a repeated request keeps the previous value")
+                .isEqualTo(login("ann", "first-password"));
+        assertThat(List.of(roster(0, "secrets list"), roster(0, "secrets references"), roster(0, "activity"),
+                await().until(() -> admin().read("/api/v1/audit?namespace=" + namespace + "&action=secret.revert"),
+                        page -> !page.get("items").isEmpty()).toString()))
+                .allSatisfy(text -> assertThat(text).contains("orders/db").doesNotContain("first-password",
+                        "second-password"));
+    }
+
+    @Test
+    void anItemRefersOnlyToItsApplicationsSecrets() {
+        admin().ok("PUT", "/applications/orders", "{'profiles': ['production']}");
+        assertThat(publish(admin(), "orders-production", LOGIN).statusCode()).isEqualTo(201);
+        for (String item : List.of("orders-admin", "ordersx", "billing", "application")) {
+            assertThat(publish(admin(), item, LOGIN).body()).contains("may not refer to {roster}orders/db#username");
+        }
+
+        become(user("billing", "none", false, "{'role': 'editor', 'kind': 'items', 'name': 'billing'}"));
+        assertThat(roster(0, "secrets list")).doesNotContain("orders/db");
+        assertThat(roster(1, "secrets set orders/db password=mine")).contains("orders");
+        become(user("editor", "editor", false));
+        roster(1, "secrets set orders/db --share-with=billing");
+
+        become(admin());
+        roster(0, "secrets set orders/db --share-with=billing");
+        admin().publish("billing", "properties", LOGIN);
+        roster(0, "secrets set orders/db password=second-password --share-with=");
+        assertThat(application.content("billing")).isEqualTo(login("ann", "first-password"));
+        assertThat(roster(1, "secrets references --item=billing")).contains("not_allowed");
+        roster(0, "secrets set orders/db --share-with=bill*");
+        assertThat(application.content("billing")).isEqualTo(login("ann", "second-password"));
+    }
+
+    @Test
+    void namesWhatIsMissing() {
+        assertThat(publish(admin(), "orders", "a={roster}orders/api#key\nb={roster}orders/db#pin\n").body())
+                .contains("{roster}orders/api#key is not set in namespace " + namespace, "{roster}orders/db#pin");
+        assertThat(publish(admin(), "orders", "a={vault}orders/db#password\n").body())
+                .contains("has no secret store vault");
+        assertThat(publish(admin(), "orders", "a={roster}db-password\n").body()).contains("malformed reference");
+
+        admin().publish("orders", "properties", LOGIN);
+        assertThat(admin().in(namespace + "-production").call("POST", "/config-promotions",
+                "{'from': '" + namespace + "', 'items': ['orders'], 'preview': true}").body())
+                .contains("{roster}orders/db#username is not set in namespace " + namespace + "-production");
+
+        String text = "a={roster}/players\nb={roster} is full\nc=/teams/{roster}/list\n";
+        admin().publish("orders", "properties", LOGIN + text);
+        assertThat(application.content("orders")).endsWith(text);
+    }
+
+    @Test
+    void deletesOnlyWhatIsUnusedAndBringsItBack() {
+        long version = admin().publish("orders", "properties", LOGIN);
+        assertThat(roster(1, "secrets delete orders/db")).contains("in use", "orders");
+        admin().publish("orders", "properties", "size=1\n");
+        roster(0, "secrets delete orders/db");
+        String rollback = "{'toVersion': " + version + "}";
+        assertThat(admin().call("POST", "/configs/orders/rollback", rollback).body()).contains("is not set");
+
+        roster(0, "secrets revert orders/db");
+        admin().ok("POST", "/configs/orders/rollback", rollback);
+        assertThat(application.content("orders")).isEqualTo(login("ann", "first-password"));
+    }
+
+    @Test
+    void followsReviewAlsoThroughAKeyRotation() {
+        admin().publish("orders", "properties", LOGIN);
+        requireReview();
+        User author = user("author", "editor", false);
+        become(author);
+        long set = json(ExitCode.IN_REVIEW.number(), "secrets set orders/db password=second-password").get("changeSet")
+                .asLong();
+        long late = json(ExitCode.IN_REVIEW.number(), "secrets set orders/db password=late-password").get("changeSet")
+                .asLong();
+        assertThat(roster(0, "change show " + set)).contains("password of the secret orders/db")
+                .doesNotContain("second-password");
+        assertThat(author.act(set, "approve").statusCode()).isGreaterThan(400);
+        assertThat(author.act(set, "publish").statusCode()).isGreaterThan(400);
+        assertThat(application.content("orders")).contains("first-password");
+
+        for (int rotation = 0; rotation < 2; rotation++) {
+            admin().ok("POST", "/secret-keys/rotation", "");
+            await().until(() -> admin().read("/secret-keys").get("rotation").has("finishedAt"));
+        }
+        List.of(set, late).forEach(id -> assertThat(admin().act(id, "approve").statusCode()).isEqualTo(200));
+        assertThat(author.act(set, "publish").body()).contains("\"published\"");
+        assertThat(author.act(late, "publish").body()).contains("has been changed meanwhile");
+        assertThat(application.content("orders")).isEqualTo(login("ann", "second-password"));
+
+        become(admin());
+        roster(0, "secrets set orders/db password=third-password --emergency=leaked");
+        assertThat(application.content("orders")).contains("third-password");
+        assertThat(admin().read("/emergency-publications").toString()).contains("orders/db", "leaked");
+    }
+
+    @Test
+    void movesAnInlineSecretInOneStep() {
+        long inline = admin().publish("orders", "yaml",
+                "spring:\n  datasource:\n    password: '{secret}inline-password' # db\n");
+        become(user("editor", "editor", false));
+        assertThat(roster(0, "secrets move orders spring.datasource.password"))
+                .contains("{roster}orders/datasource#password");
+        assertThat(application.content("orders")).contains("inline-password", "# db");
+
+        roster(0, "secrets set orders/datasource password=second-password");
+        admin().call("POST", "/configs/orders/rollback", "{'toVersion': " + inline + "}");
+        assertThat(application.content("orders")).contains("second-password");
+
+        admin().publish("orders", "properties", "key={secret}another\n");
+        assertThat(roster(1, "secrets move orders key --to=orders/db#password")).contains("not set yet");
+        roster(1, "secrets move orders key --to=billing/db#password");
+        requireReview();
+        roster(ExitCode.IN_REVIEW.number(), "secrets move orders key");
+        assertThat(admin().read("/configs/orders?secrets=cipher").toString()).doesNotContain("{roster}");
+    }
+
+    @Test
+    void aFileInGitWaitsForItsSecret() {
+        try (GitHost host = new GitHost()) {
+            host.commit(Map.of("orders.properties", LOGIN, "billing.properties", "key={roster}billing/api#key\n"));
+            admin().ok("PUT", "/git", "{'url': '" + host.httpUrl() + "', 'pollInterval': 'P1D'}");
+            await().untilAsserted(
+                    () -> assertThat(admin().read("/git").toString()).contains("{roster}billing/api#key is not set"));
+            assertThat(application.content("orders")).isEqualTo(login("ann", "first-password"));
+
+            roster(0, "secrets set billing/api key=the-key");
+            await().untilAsserted(() -> {
+                admin().call("POST", "/git/fetch", "");
+                assertThat(application.content("billing")).isEqualTo("key=the-key\n");
+            });
+        } finally {
+            admin().call("DELETE", "/git", "");
+        }
+    }
+}
