@@ -10,6 +10,7 @@ import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.LargeChanges;
 import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.PastSecrets;
 import dev.roster.server.config.Upstream;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.changeset.ChangeSetReviews;
@@ -57,12 +58,13 @@ import org.springframework.context.annotation.Import;
 class ConfigCenterConfiguration {
 
     @Bean
-    ConfigReleases configReleases(Store store, DeliveryReports reports, InstantSource clock, MeterRegistry meters,
+    ConfigReleases configReleases(PastSecrets past, Store store, DeliveryReports reports, InstantSource clock,
+            MeterRegistry meters,
             SecretVault vault,
             Upstream upstream, AuditStamp stamp, SecureRandom random) {
         return new ConfigReleases(store, clock, meters, vault, upstream,
                 new LargeChanges(new LargeTxn(store, random::nextLong, LargeChanges.PARTS), stamp),
-                new PlannedGrayReleases(reports));
+                new PlannedGrayReleases(reports), past);
     }
 
     @Bean

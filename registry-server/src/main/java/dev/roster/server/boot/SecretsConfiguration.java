@@ -3,6 +3,7 @@ package dev.roster.server.boot;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.PastSecrets;
 import dev.roster.server.config.SealedVersions;
 import dev.roster.server.config.changeset.SealedDrafts;
 import dev.roster.server.config.git.SealedSources;
@@ -11,6 +12,7 @@ import dev.roster.server.config.reference.OwnSecret;
 import dev.roster.server.config.reference.SealedBindings;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.KeyWrapping;
+import dev.roster.server.config.secret.MarkedValues;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
@@ -18,6 +20,7 @@ import dev.roster.server.registry.CheckHeaders;
 import dev.roster.server.secretstore.RemoteKeyWrapping;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Store;
 import dev.roster.server.trust.KeyProblem;
 import dev.roster.server.trust.KeyProviders;
@@ -84,7 +87,7 @@ class SecretsConfiguration {
     KeyRotation keyRotation(Store store, SecretVault vault, Wrapping wrapping, InstantSource clock) {
         return new KeyRotation(store, vault, wrapping.keys(),
                 List.of(new SealedVersions(), new SealedDrafts(), new SealedSources(), new SealedBindings(),
-                        new ReferenceValues.Records(), new SealedCheckHeaders(store, vault), new OwnSecret.Records()),
+                        new ReferenceValues.Records(), new SealedCheckHeaders(store, vault), new OwnSecret.Records(), new MarkedValues.Records()),
                 clock);
     }
 
@@ -117,6 +120,17 @@ class SecretsConfiguration {
         return Job.every("master-key-check", Duration.ofSeconds(10), check::run)
                 .onlyIf(() -> cluster.state().caughtUp())
                 .shutdown(Job.Shutdown.INTERRUPT);
+    }
+
+    @Bean
+    PastSecrets pastSecrets(Store store, SecretVault vault) {
+        return new PastSecrets(store, vault, new SealedDrafts());
+    }
+
+    @Bean
+    Job pastSecretsJob(PastSecrets past, Store store) {
+        return Job.every("past-secrets", Duration.ofSeconds(1), past::round).leaderOnly()
+                .onlyIf(() -> !DataVersion.NEWEST.isAfter(store.dataVersion()));
     }
 
     @Bean

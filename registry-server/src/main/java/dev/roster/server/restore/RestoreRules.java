@@ -8,6 +8,7 @@ import dev.roster.server.config.FlagStops;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.GrayMark;
+import dev.roster.server.config.PastSecrets;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
@@ -53,6 +54,8 @@ public final class RestoreRules implements Restoration.Rules {
                     return !flags.since(release.version()).isEmpty() || !flags.enabledIn(backup).isEmpty();
                 }, WHY, next.now()));
         if (next.isOwn()) {
+            ConfigView.itemRanges().forEach(range -> next.forEach(backup, range,
+                    stored -> PastSecrets.keep(vault, next.present(), backup, ConfigView.itemOf(stored.key()))));
             keepFlagsDisabled(next);
             next.forEach(stops, GrayChanges.ended(), ended -> GrayReleases.copyStopped(stops, ended, next.view()));
             next.forEach(stops, ReviewRequests.range(),

@@ -162,7 +162,7 @@ final class ConfigCenter implements AutoCloseable {
         GitMetrics metrics = new GitMetrics(meters);
         DeliveryReports reports = new DeliveryReports(store, "one", local.clock, meters);
         releases = new ConfigReleases(store, local.clock, meters, vault, new GitEdits(store, access, metrics), null,
-                new PlannedGrayReleases(reports));
+                new PlannedGrayReleases(reports), null);
         publisher = new ChangeSetPublisher(store, releases, local.clock);
         schedule = new ScheduledPublications(publisher, Reauthorization.open(), new AuditLog(), meters);
         grays = new GrayReleases(store, releases, publisher, reports,

@@ -1,5 +1,7 @@
 package dev.roster.server.federation;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.roster.api.federation.FollowPosition;
 import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;
@@ -8,6 +10,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChanges;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.PastSecrets;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
@@ -151,7 +154,7 @@ public final class ChangeExport {
         try {
             return from.after() == null
                     ? changes(question, revision, present.revision())
-                    : Optional.of(snapshot(question, store.viewAt(revision), from.after()));
+                    : Optional.of(snapshot(question, PastSecrets.viewAt(store, revision), from.after()));
         } catch (RevisionCompactedException e) {
             return Optional.empty();
         }

@@ -265,7 +265,10 @@ public final class ChangeFeed {
         @Override
         public void onEvents(Revision revision, List<KeyEvent> events) {
             Change known = trees.isEmpty() ? shared.find(revision, events) : null;
-            Change change = known == null ? decode(revision, events) : known;
+            Change change = known == null
+                    || known.items().stream().anyMatch(item -> ConfigChanges.isOutdated(item, view))
+                            ? decode(revision, events)
+                            : known;
             if (change != null) {
                 listener.onChange(change);
             }

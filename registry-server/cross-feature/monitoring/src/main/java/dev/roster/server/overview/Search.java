@@ -5,6 +5,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ConfigView.ItemPage;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.PastSecrets;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage;
 import dev.roster.server.config.effective.SearchQuery;
@@ -52,7 +53,7 @@ public final class Search {
      * @param from where an earlier search has stopped reading documents, null for a new one; names are not searched again
      */
     public Found find(Caller caller, Question question, SearchPage.@Nullable Position from) {
-        ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
+        ReadView view = from == null ? store.view() : PastSecrets.viewAt(store, new Revision(from.revision()));
         ConfigView config = new ConfigView(view);
         Hits<SearchPage.Hit> properties = question.hits();
         ConfigSearch.Scan scan = ConfigSearch.scan(config, caller, question.namespace(), question.text(),

@@ -39,9 +39,11 @@ import org.jspecify.annotations.Nullable;
  * @param values those of the item's references, null if they stay as they are
  * @param stops those of a flag set, null if they stay as they are
  * @param kept the flags and secrets that differ from the requested text
+ * @param marking asks {@link PastSecrets} to encrypt earlier versions, null if no property becomes secret
  */
 record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, String content, List<Compare> compares,
-        List<Operation> forgotten, @Nullable ReferenceValues values, @Nullable FlagStops stops, List<Note> kept) {
+        List<Operation> forgotten, @Nullable ReferenceValues values, @Nullable FlagStops stops, List<Note> kept,
+        @Nullable Operation marking) {
 
     /**
      * Decides a change.
@@ -93,7 +95,8 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
                                 && !(publish.expected() instanceof Expectation.Version));
         return new ChangeDecision(state, entry, requested.action, sealed.content(), compares,
                 Pruning.operations(view, state, entry),
-                referenced.values(), stops, requested.kept);
+                referenced.values(), stops, requested.kept,
+                PastSecrets.request(view, state.item(), entry, sealed.content()).orElse(null));
     }
 
     /** Notes the change in the audit log. */
@@ -122,7 +125,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
         return new ChangeDecision(state,
                 new ReleaseEntry(entry.version(), entry.action(), entry.format(), entry.contentHash(),
                         entry.restoredVersion(), comment, entry.publishedAt(), entry.publishedBy(), entry.revision()),
-                requested, content, compares, forgotten, values, stops, kept);
+                requested, content, compares, forgotten, values, stops, kept, marking);
     }
 
     /** Returns the version as all clients get it in the end, for a preview and for Git. */

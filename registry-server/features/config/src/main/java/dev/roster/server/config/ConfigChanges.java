@@ -11,7 +11,6 @@ import dev.roster.server.store.ReadView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Key ranges and event decoding for store watches on configuration. */
 public final class ConfigChanges {
@@ -32,11 +31,21 @@ public final class ConfigChanges {
         return ReferenceValues.rotation(event).map(values -> ItemKey.of(values.place()));
     }
 
-    /** Like {@link #decode(KeyEvent)}, with the values of references from a view of that revision or a later one. */
+    /**
+     * Like {@link #decode(KeyEvent)}, with the values of references from the present view. It skips a version whose passwords
+     * have been marked as secrets since.
+     */
     public static Optional<ItemStatus> decode(KeyEvent event, Supplier<ReadView> view) {
-        return decode(event).map(status -> Optional.ofNullable(status.release())
+        return decode(event).filter(status -> !isOutdated(status, view)).map(status -> Optional
+                .ofNullable(status.release())
                 .map(release -> new ItemStatus(status.item(), new ConfigView(view.get()).withReferences(release)))
                 .orElse(status));
+    }
+
+    /** Returns whether a decoded status must no longer be delivered. */
+    public static boolean isOutdated(ItemStatus status, Supplier<ReadView> view) {
+        Release release = status.release();
+        return release != null && PastSecrets.isOutdated(view.get(), release);
     }
 
     /** Returns the range to watch for all item changes in a namespace. */
@@ -55,7 +64,7 @@ public final class ConfigChanges {
         }
         ItemKey item = ConfigKeys.readVersion(event.key());
         Release release = ReleaseRecord.readRelease(item, current);
-        if (release.entry().action() == Action.STAGED || isSame(release.entry(), event.previous())) {
+        if (release.entry().action() == Action.STAGED || event.previous() != null) {
             return Optional.empty();
         }
         boolean gone = release.entry().action() == Action.DELETED;
@@ -92,9 +101,5 @@ public final class ConfigChanges {
         KeyValue now = event.current();
         return before == null || now == null
                 || ReleaseRecord.readEntry(before).format() != ReleaseRecord.readEntry(now).format();
-    }
-
-    private static boolean isSame(ReleaseEntry entry, @Nullable KeyValue previous) {
-        return previous != null && ReleaseRecord.readEntry(previous).equals(entry);
     }
 }

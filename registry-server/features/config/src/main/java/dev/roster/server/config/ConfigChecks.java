@@ -230,7 +230,7 @@ public final class ConfigChecks {
                         text -> hints.add(new DocumentError(text.line(), text.column(), text.path() + " stays a secret",
                                 SecretText.MARK + " before the value, or " + SecretText.NOT_SECRET
                                         + " to store it as plain text")));
-        ReferenceRules.warning(view, item.namespace(), document.format(), document.content()).ifPresent(hints::add);
+        ReferenceRules.warning(document.content()).ifPresent(hints::add);
         if (caller.may(Role.EDITOR, item.place())) {
             try {
                 String kept = secrets.mark(secrets.restoreReferences(document)).content();

@@ -42,8 +42,9 @@ public sealed class ConfigException extends ReportedException {
 
     /** A secret of Roster's own store has another number than a change of it expects. */
     public static ConfigException secretChanged(String path, long number) {
-        return new ConfigException(ProblemKind.CONFLICT, "The secret " + path + " has been changed meanwhile, and now has number "
-                + number + ". Make the change again");
+        return new ConfigException(ProblemKind.CONFLICT,
+                "The secret " + path + " has been changed meanwhile, and now has number "
+                        + number + ". Make the change again");
     }
 
     /** Concurrent changes to an item have exhausted the retries. */

@@ -85,6 +85,7 @@ public final class ConfigReleases {
     private final ConfigMetrics metrics;
     private final WriteRules rules;
     private final SecretVault vault;
+    private final @Nullable PastSecrets past;
     private final Upstream upstream;
     private final @Nullable LargeChanges large;
 
@@ -100,7 +101,7 @@ public final class ConfigReleases {
      * @param vault encrypts secrets before they are stored
      */
     public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault) {
-        this(store, clock, meters, vault, Upstream.NONE, null, null);
+        this(store, clock, meters, vault, Upstream.NONE, null, null, null);
     }
 
     /**
@@ -108,9 +109,12 @@ public final class ConfigReleases {
      *
      * @param large commits plans with more operations than one command takes; null rejects them
      * @param planned null ignores default plans
+     * @param past null leaves earlier versions as they are when a property becomes secret
      */
     public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault,
-            Upstream upstream, @Nullable LargeChanges large, @Nullable PlannedReleases planned) {
+            Upstream upstream, @Nullable LargeChanges large, @Nullable PlannedReleases planned,
+            @Nullable PastSecrets past) {
+        this.past = past;
         this.large = large;
         this.vault = vault;
         this.upstream = upstream;
@@ -381,6 +385,9 @@ public final class ConfigReleases {
         }
         List<ChangeDecision> decisions = proposal.decisions();
         decisions.forEach(decision -> metrics.recordChange(decision.entry().action()));
+        if (past != null && decisions.stream().anyMatch(decision -> decision.marking() != null)) {
+            proposal.namespaces().forEach(past::finish);
+        }
         Emergency emergency = proposal.emergency();
         if (emergency != null) {
             metrics.recordEmergency();

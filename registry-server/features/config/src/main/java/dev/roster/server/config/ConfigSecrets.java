@@ -8,6 +8,7 @@ import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.Caller;
+import dev.roster.server.store.ReadView;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,11 @@ public final class ConfigSecrets {
         }
         String content = show(release.item(), release.entry().format(), release.content(), form);
         return content.equals(release.content()) ? release : new Release(release.item(), release.entry(), content);
+    }
+
+    /** Returns a file of an old commit with the values encrypted that its item has marked as secrets since. */
+    public Release conceal(ReadView view, Release file) {
+        return PastSecrets.conceal(vault, view, file);
     }
 
     /** Returns an item's document in the given form. Checks no access. */

@@ -90,6 +90,7 @@ final class Proposal {
             operations.addAll(decision.state().next(decision.entry(), decision.content()));
             operations.addAll(decision.forgotten());
             Optional.ofNullable(decision.values()).map(ReferenceValues::store).ifPresent(operations::add);
+            Optional.ofNullable(decision.marking()).ifPresent(operations::add);
             Optional.ofNullable(decision.stops()).map(FlagStops::store).ifPresent(operations::add);
             if (emergency != null) {
                 operations.add(Emergencies.put(decision.state().item(), decision.entry(), emergency));

@@ -19,7 +19,7 @@ public final class DefaultPlans {
     public static ConfigReleases releases(LocalStore local, SecretVault vault) {
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         return new ConfigReleases(local.store, local.clock, meters, vault, Upstream.NONE, null,
-                new PlannedGrayReleases(new DeliveryReports(local.store, "a", local.clock, meters)));
+                new PlannedGrayReleases(new DeliveryReports(local.store, "a", local.clock, meters)), null);
     }
 
     public static void set(LocalStore local, NamespaceName namespace, Duration bake, int... percentages) {

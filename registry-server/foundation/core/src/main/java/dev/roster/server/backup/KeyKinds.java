@@ -30,7 +30,7 @@ public final class KeyKinds {
                 "config/git/applied/", "config/git/outcome/", "config/git/file/", "config/git/former/",
                 "config/git/fetch/",
                 "config/git/request/", "config/secret-current/", "config/secret-rotation/",
-                "config/secret-store-refresh/", "kv/",
+                "config/secret-store-refresh/", "config/marking/", "config/marking-done", "kv/",
                 "coord/counters/", "coord/queues/", "coord/barriers/", "registry-hosts/", "registry-known/",
                 "registry-deferred/", "registry-runners/", "federation/link/", "federation/failover/",
                 "federation/from/",
@@ -42,7 +42,7 @@ public final class KeyKinds {
 
         /** It stays, and records what was stopped. The other data is brought in line with it. */
         STOP("config/flag-stops/", "config/gray-ended/", "config/changeset/", "canaries/",
-                "canary-versions/", "config/own-secret/"),
+                "canary-versions/", "config/own-secret/", "config/marked/"),
 
         /** It stays. */
         STAYS("audit/", "history/", "config/changeset-open/", "config/changeset-last/", "config/changeset-authors/",

@@ -34,13 +34,15 @@ public final class Migrations {
     private static final KeyRange FORECASTS = KeyRange.prefix("config/forecasts/");
 
     private static final KeyRange OWN_SECRETS = KeyRange.prefix("config/own-secret/");
+    private static final KeyRange MARKED_VALUES = KeyRange.prefix("config/marked/");
     private static final KeyRange CHANGE_SETS = KeyRange.prefix("config/changeset/");
 
     private Migrations() {}
 
     /** Returns whether the previous release cannot read what this one writes to a key. */
     public static boolean hasNewFormat(Key key) {
-        return REMEMBERED_OVERRIDES.contains(key) || OWN_SECRETS.contains(key) || ALL.stream().anyMatch(migration -> migration.keys().contains(key));
+        return REMEMBERED_OVERRIDES.contains(key) || OWN_SECRETS.contains(key) || MARKED_VALUES.contains(key)
+                || ALL.stream().anyMatch(migration -> migration.keys().contains(key));
     }
 
     /**

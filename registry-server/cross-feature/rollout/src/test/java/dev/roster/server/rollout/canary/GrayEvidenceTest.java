@@ -50,7 +50,7 @@ class GrayEvidenceTest extends TwoMembers {
 
     private final DeliveryReports reports = new DeliveryReports(local.store, "a", local.clock, meters);
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters,
-            SecretVault.closed(local.store, local.clock), Upstream.NONE, null, new PlannedGrayReleases(reports));
+            SecretVault.closed(local.store, local.clock), Upstream.NONE, null, new PlannedGrayReleases(reports), null);
     private final GrayReleases grays = new GrayReleases(local.store, releases,
             new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
     private String faulty;

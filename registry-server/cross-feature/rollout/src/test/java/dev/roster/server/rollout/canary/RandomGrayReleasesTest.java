@@ -69,7 +69,7 @@ class RandomGrayReleasesTest extends TwoMembers {
             new SimpleMeterRegistry());
     private final SharedReports shared = new SharedReports(local.store, follower, "b", random, () -> false, meters);
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters,
-            SecretVault.closed(local.store, local.clock), Upstream.NONE, null, new PlannedGrayReleases(leader));
+            SecretVault.closed(local.store, local.clock), Upstream.NONE, null, new PlannedGrayReleases(leader), null);
     private final GrayReleases grays = new GrayReleases(local.store, releases,
             new ChangeSetPublisher(local.store, releases, local.clock), leader, local.clock);
     private final GrayDriver driver = new GrayDriver(grays, leader,

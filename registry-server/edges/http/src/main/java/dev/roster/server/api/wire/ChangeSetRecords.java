@@ -55,7 +55,8 @@ public final class ChangeSetRecords {
                 history == null ? null : history.stream().map(ChangeSetRecords::entry).toList(),
                 secret == null
                         ? null
-                        : new ProposedSecret(secret.name().path(), SecretChangeRequest.Action.valueOf(secret.action().name()),
+                        : new ProposedSecret(secret.name().path(),
+                                SecretChangeRequest.Action.valueOf(secret.action().name()),
                                 secret.baseNumber(), secret.fields(), secret.sharedWith()));
     }
 

@@ -50,7 +50,8 @@ public final class InlineSecret {
             @Nullable String reference) {
         Release release = new ConfigView(view).getRelease(item);
         DocumentFormat format = release.entry().format();
-        if (format == DocumentFormat.XML || format == DocumentFormat.TEXT || !ReferenceRules.applyTo(item.name().value())) {
+        if (format == DocumentFormat.XML || format == DocumentFormat.TEXT
+                || !ReferenceRules.applyTo(item.name().value())) {
             throw new InvalidArgumentException("item", item.name(), "an item with properties");
         }
         String identity = SpringName.of(Objects.requireNonNullElse(property, "")).identity();
@@ -63,9 +64,11 @@ public final class InlineSecret {
                     ? new InvalidArgumentException("property", property,
                             "a property of " + item.name() + " with a value of its own, and without an anchor or a tag")
                     : new InvalidArgumentException("line", line,
-                            "one of " + texts.stream().map(DocumentText::line).toList() + ", which all have this property");
+                            "one of " + texts.stream().map(DocumentText::line).toList()
+                                    + ", which all have this property");
         }
-        String[] parts = Objects.requireNonNullElseGet(reference, () -> defaultName(view, item, texts.getFirst().path()))
+        String[] parts = Objects
+                .requireNonNullElseGet(reference, () -> defaultName(view, item, texts.getFirst().path()))
                 .replaceFirst("^\\{roster}", "").split("#", 2);
         SecretName name = SecretName.of(item.namespace(), parts[0]);
         if (parts.length < 2 || !OwnSecret.of(view, name).admits(view, item.name().value())) {
@@ -104,8 +107,9 @@ public final class InlineSecret {
     /** Returns the change that puts the reference in the place of the value. */
     public ItemChange replacement(@Nullable String comment) {
         String content = release.content();
-        return publishing(content.substring(0, text.start()) + TextQuotes.quote(release.entry().format(), reference().toString())
-                + content.substring(text.end()),
+        return publishing(
+                content.substring(0, text.start()) + TextQuotes.quote(release.entry().format(), reference().toString())
+                        + content.substring(text.end()),
                 Objects.requireNonNullElse(comment, "Move " + text.path() + " to " + reference()));
     }
 

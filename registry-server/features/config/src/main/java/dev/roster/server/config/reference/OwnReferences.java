@@ -24,15 +24,18 @@ final class OwnReferences {
         OwnSecret secret = OwnSecret.of(view, name);
         String item = place.item();
         boolean has = ReferenceValues.of(view, place).entries().stream()
-                .anyMatch(entry -> entry.reference().isBeside(reference) && ReferenceStatuses.isUsed(view, place, entry));
+                .anyMatch(
+                        entry -> entry.reference().isBeside(reference) && ReferenceStatuses.isUsed(view, place, entry));
         if (!(has ? secret.reaches(item) : secret.admits(view, item))) {
             String owner = name.owner().name().value();
             throw new RejectedException("item " + item + " may not refer to " + reference,
                     "a secret of its own application"
                             + (item.startsWith(owner + "-")
-                                    ? " (if it is a profile of " + owner + ", add that with 'roster app " + owner + " --profiles')"
+                                    ? " (if it is a profile of " + owner + ", add that with 'roster app " + owner
+                                            + " --profiles')"
                                     : "")
-                            + ", or one that an admin has shared with it by 'roster secrets set " + name + " --share-with'",
+                            + ", or one that an admin has shared with it by 'roster secrets set " + name
+                            + " --share-with'",
                     false);
         }
         if (!has && SecretChange.holders(view, name).size() >= MAX_ITEMS) {
@@ -43,7 +46,8 @@ final class OwnReferences {
 
     /** Returns the value of an allowed reference, or throws {@link RejectedException}. */
     static String read(ReadView view, SecretVault vault, NamespaceName namespace, SecretReference reference) {
-        return OwnSecret.find(view, namespace, reference).map(secret -> secret.open(vault).current().get(reference.field()))
+        return OwnSecret.find(view, namespace, reference)
+                .map(secret -> secret.open(vault).current().get(reference.field()))
                 .orElseThrow(() -> new RejectedException(
                         "the secret " + reference + " is not set in namespace " + namespace,
                         "a value for it, set in the console or by 'roster secrets set " + reference.path() + " "

@@ -74,7 +74,8 @@ public record OwnSecret(SecretName name, long number, Instant changedAt, String 
     }
 
     public static List<OwnSecret> all(ReadView view, NamespaceName namespace) {
-        return view.read(ReferenceReader.ownKeys(namespace), Integer.MAX_VALUE).keys().stream().map(OwnSecret::read).toList();
+        return view.read(ReferenceReader.ownKeys(namespace), Integer.MAX_VALUE).keys().stream().map(OwnSecret::read)
+                .toList();
     }
 
     static Key key(SecretName name) {
@@ -93,7 +94,8 @@ public record OwnSecret(SecretName name, long number, Instant changedAt, String 
         NamespaceName namespace = name.namespace();
         String owner = name.owner().name().value();
         return item.equals(owner) || isSharedWith(item)
-                || (ApplicationItems.belongs(item, owner, other -> ApplicationItems.isApplication(view, namespace, other))
+                || (ApplicationItems.belongs(item, owner,
+                        other -> ApplicationItems.isApplication(view, namespace, other))
                         && Application.find(view, namespace, owner).map(account -> account.hasProfileItem(item))
                                 .orElse(true));
     }

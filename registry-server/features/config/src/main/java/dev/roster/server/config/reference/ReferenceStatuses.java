@@ -72,7 +72,8 @@ public final class ReferenceStatuses {
     /** Returns those that cannot be refreshed. Cheap while there are none, and Roster's own store is empty. */
     public List<ReferenceStatus> failing(NamespaceName namespace) {
         return StoreBinding.all(view, ReferenceReader.storeKeys(namespace)).stream()
-                .allMatch(binding -> state(binding).failures().isEmpty()) && view.count(ReferenceReader.ownKeys(namespace)) == 0
+                .allMatch(binding -> state(binding).failures().isEmpty())
+                && view.count(ReferenceReader.ownKeys(namespace)) == 0
                         ? List.of()
                         : all(namespace).stream().filter(status -> status.failure() != null).toList();
     }
@@ -92,10 +93,12 @@ public final class ReferenceStatuses {
         List<Entry> used = values.entries().stream().filter(entry -> isUsed(view, place, entry)).toList();
         return used.stream().map(entry -> {
             SecretReference reference = entry.reference();
-            StoreFailure failure = reference.isOwn() ? ownFailure(place, reference).orElse(null) : bindings
-                    .computeIfAbsent(ReferenceReader.storeKey(place.namespace(), reference.store()),
-                            key -> view.find(key).map(StoreBinding::read))
-                    .flatMap(binding -> failure(binding, place.item(), reference, used)).orElse(null);
+            StoreFailure failure = reference.isOwn()
+                    ? ownFailure(place, reference).orElse(null)
+                    : bindings
+                            .computeIfAbsent(ReferenceReader.storeKey(place.namespace(), reference.store()),
+                                    key -> view.find(key).map(StoreBinding::read))
+                            .flatMap(binding -> failure(binding, place.item(), reference, used)).orElse(null);
             return new ReferenceStatus(place.item(), reference.toString(), reference.store(),
                     entry.changedAt() == null ? State.UNRESOLVED : failure == null ? State.CURRENT : State.STALE,
                     entry.changedAt(), values.rotated(), failure);
@@ -107,7 +110,8 @@ public final class ReferenceStatuses {
         return OwnSecret.find(view, place.namespace(), reference).map(secret -> {
             if (!secret.reaches(place.item())) {
                 return new StoreFailure(StoreFailure.Cause.NOT_ALLOWED,
-                        "The secret " + secret.name() + " is no longer shared with item " + place.item(), secret.changedAt());
+                        "The secret " + secret.name() + " is no longer shared with item " + place.item(),
+                        secret.changedAt());
             }
             return secret.fields().contains(reference.field())
                     ? null

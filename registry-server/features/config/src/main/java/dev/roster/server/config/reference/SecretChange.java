@@ -116,8 +116,9 @@ public record SecretChange(SecretName name, Action action, long baseNumber, List
         List<ItemKey> rotated = new ArrayList<>();
         List<String> users = new ReferenceStatuses(view).users(name.namespace()).getOrDefault(name.path(), List.of());
         if (action == Action.DELETE && !users.isEmpty()) {
-            throw new SecretStoreException("The secret " + name + " is in use. Remove its references from these items first: "
-                    + String.join(", ", users.stream().limit(10).toList()));
+            throw new SecretStoreException(
+                    "The secret " + name + " is in use. Remove its references from these items first: "
+                            + String.join(", ", users.stream().limit(10).toList()));
         }
         for (ReferenceValues old : holders(view, name)) {
             ReferenceValues delivered = delivered(view, vault, old, next, values.current(), compares);
@@ -189,8 +190,10 @@ public record SecretChange(SecretName name, Action action, long baseNumber, List
     private static void requireSize(Map<String, String> values) {
         if (values.size() > MAX_FIELDS
                 || values.values().stream()
-                        .anyMatch(value -> value == null || value.isEmpty() || !StandardCharsets.UTF_8.newEncoder().canEncode(value))
-                || values.values().stream().mapToLong(value -> value.getBytes(StandardCharsets.UTF_8).length).sum() > MAX_BYTES) {
+                        .anyMatch(value -> value == null || value.isEmpty()
+                                || !StandardCharsets.UTF_8.newEncoder().canEncode(value))
+                || values.values().stream().mapToLong(value -> value.getBytes(StandardCharsets.UTF_8).length)
+                        .sum() > MAX_BYTES) {
             throw new InvalidArgumentException("fields", null,
                     "up to " + MAX_FIELDS + " texts that are not empty, of " + MAX_BYTES + " bytes together");
         }
@@ -201,16 +204,19 @@ public record SecretChange(SecretName name, Action action, long baseNumber, List
         AuditContext.note("secret " + name, baseNumber == 0 ? "none" : "number " + baseNumber,
                 "number " + decision.next.number() + ": " + describe());
         decision.rotated
-                .forEach(item -> AuditContext.note("item " + item, "earlier values", "new values of " + name.reference("")));
+                .forEach(item -> AuditContext.note("item " + item, "earlier values",
+                        "new values of " + name.reference("")));
     }
 
     /** Says what the change does. */
     public String describe() {
         return switch (action) {
-            case SET -> (fields.isEmpty() ? "Change" : "Set " + String.join(", ", fields) + " of") + " the secret " + name
-                    + (sharedWith == null
-                            ? ""
-                            : ", and share it with " + (sharedWith.isEmpty() ? "no other item" : String.join(", ", sharedWith)));
+            case SET ->
+                (fields.isEmpty() ? "Change" : "Set " + String.join(", ", fields) + " of") + " the secret " + name
+                        + (sharedWith == null
+                                ? ""
+                                : ", and share it with "
+                                        + (sharedWith.isEmpty() ? "no other item" : String.join(", ", sharedWith)));
             case REVERT -> "Put back the previous value of the secret " + name;
             case DELETE -> "Delete the secret " + name;
         };

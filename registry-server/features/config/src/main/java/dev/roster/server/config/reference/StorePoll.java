@@ -126,7 +126,8 @@ final class StorePoll {
                 .flatMap(release -> SecretReference.allIn(release.entry().format(), release.content()).stream()
                         .filter(one -> one.isOwn()
                                 ? ReferenceValues.of(view, release.item().secretPlace()).resolved().contains(one)
-                                : view.find(ReferenceReader.storeKey(release.item().namespace(), one.store())).isPresent()))
+                                : view.find(ReferenceReader.storeKey(release.item().namespace(), one.store()))
+                                        .isPresent()))
                 .toList();
         return all.size() > SecretVault.MAX_SECRETS ? List.of() : all;
     }

@@ -1,5 +1,5 @@
 /**
- * Secret stores that are bound to namespaces, and the polling that delivers their rotations. The syntax of references and their
+ * Roster's own secret store, the external ones that are bound to namespaces, and the polling that delivers their rotations. The syntax of references and their
  * rules for writes are in {@code config.secret}. The stores' protocols are behind
  * {@link dev.roster.server.config.reference.StoreClient}.
  *
@@ -10,6 +10,8 @@
  * <li>{@code config/secret-store-refresh}: written to ask for a poll
  * <li>{@code config/secret-store-removed}: the namespace has had this store
  * </ul>
+ * A secret of Roster's own store is at {@code config/own-secret/<namespace>/<application>/<name>}. It is never polled: the
+ * transaction that changes it also writes the values of the items that refer to it.
  *
  * <h2>Design</h2>
  *

@@ -86,7 +86,7 @@ final class KeptTextSecrets {
                 .collect(Collectors.toSet());
     }
 
-    private static String outsideMarkers(String text, UnaryOperator<String> change) {
+    static String outsideMarkers(String text, UnaryOperator<String> change) {
         StringBuilder result = new StringBuilder();
         int at = 0;
         for (Matcher marked = MARKED.matcher(text); marked.find(); at = marked.end()) {

@@ -1,6 +1,5 @@
 package dev.roster.server.config.secret;
 
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
@@ -60,8 +59,7 @@ public final class ReferenceRules {
     }
 
     /** Returns the warning for a text that is probably meant as a reference, but that clients get as it is. */
-    public static Optional<DocumentError> warning(ReadView view, NamespaceName namespace, DocumentFormat format,
-            String content) {
+    public static Optional<DocumentError> warning(String content) {
         return SecretReference.MISSPELLED.matcher(content).results().findFirst()
                 .map(match -> DocumentError.at(content, match.start(),
                         "this looks like a reference, but names no secret store, so clients get it as text",

@@ -266,6 +266,15 @@ public final class SecretVault {
         return isMarkedUp(format) ? token + SecretText.TOKEN_END : TextQuotes.quote(format, token);
     }
 
+    /** Returns the encrypted form of one value. */
+    Sealed encrypt(ReadView view, SecretPlace place, String path, String secret) {
+        DataKeys.Current current = currentKey.apply(view, place.namespace());
+        encrypted.increment();
+        return new Sealed(
+                SecretToken.encrypt(current.id(), current.bytes().toBytes(), place, path, secret, random).text(),
+                List.of(current.unchanged()));
+    }
+
     private String readBack(SecretPlace place, String content, DocumentText text, SecretToken token) {
         try {
             return token.decrypt(keys.bytes(place.namespace(), token.key()), place, text.path());

@@ -15,6 +15,7 @@
  * key, so nothing is encrypted with an old key after a rotation
  * <li>{@code config/secret-rotation/<namespace>}: the progress of re-encryption with the current key
  * <li>{@code config/references/<namespace>/<item>}: the values of references to secret stores, see package {@code reference}
+ * <li>{@code config/marked/<namespace>/<item>}: values that the item had in plain text before they became secrets
  * </ul>
  * Values are records of {@link dev.roster.server.store.ValueWriter}, version 1.
  *

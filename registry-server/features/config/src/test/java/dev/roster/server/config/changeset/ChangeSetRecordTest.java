@@ -13,6 +13,8 @@ import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.config.changeset.ChangeSet.Status;
 import dev.roster.server.config.changeset.ChangeSet.Verdict;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.reference.SecretChange;
+import dev.roster.server.config.reference.SecretName;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
@@ -59,6 +61,18 @@ class ChangeSetRecordTest {
     void keepsTheBytesOfVersion1() {
         assertThat(HexFormat.of().formatHex(ChangeSetRecord.write(SET).toBytes())).isEqualTo(GOLDEN);
         assertThat(ChangeSetRecord.read(stored(HexFormat.of().parseHex(GOLDEN)))).isEqualTo(SET);
+    }
+
+    @Test
+    void keepsTheBytesOfVersion2() {
+        ChangeSet set = new ChangeSet(KEY, 1, new About("title", null, new SecretChange(SecretName.of(NamespaceName.DEFAULT, "a/db"),
+                SecretChange.Action.SET, 3, List.of("key"), List.of("b"))), Status.IN_REVIEW, "ann", NOON, "ann", NOON, List.of(),
+                List.of(), null, null, List.of());
+        String golden = "0202057469746c650004612f6462035345540601036b65790101016209494e5f52455649455703616e6e80bbef970d00"
+ + "03616e6e80bbef970d000000000000";
+
+        assertThat(HexFormat.of().formatHex(ChangeSetRecord.write(set).toBytes())).isEqualTo(golden);
+        assertThat(ChangeSetRecord.read(stored(HexFormat.of().parseHex(golden)))).isEqualTo(set);
     }
 
     @Test

@@ -62,11 +62,11 @@ class MalformedReferenceTest extends ReferenceFixture {
         stores.remove(ADMIN, SHOP, "vault");
 
         assertThatThrownBy(() -> publish(ADMIN, ITEM, DocumentFormat.PROPERTIES, LOGIN))
-                .hasMessageContaining("has been removed");
+                .hasMessageContaining("has no secret store vault");
     }
 
     private void publishAndBind(String value) {
-        publish(ADMIN, ITEM, DocumentFormat.PROPERTIES, "a=1\npassword=" + value);
+        publishEarlier(ITEM, "a=1\npassword=" + value);
         remote.bind(local, vault, SHOP, null, "orders*", "orders/*");
         poll();
     }

@@ -48,6 +48,9 @@ abstract class ReferenceFixture {
     final SecretVault vault = new SecretVault(local.store, wrapping, new SecureRandom(), local.clock, meters)
             .with(remote.clients);
     final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters, vault);
+    /** Stores references as text and leaves earlier versions alone, as earlier releases did. */
+    final ConfigReleases earlierRelease = new ConfigReleases(local.store, local.clock, meters,
+            new SecretVault(local.store, wrapping, new SecureRandom(), local.clock, meters));
     final SecretStores stores = new SecretStores(local.store, vault, remote.clients, local.clock);
     final StorePoller poller = poller();
 
@@ -93,6 +96,11 @@ abstract class ReferenceFixture {
                 .orElse(new Expectation.Absent());
         return AuditContext.during(new AuditContext.Act(caller, "config.publish", Map.of(), null),
                 () -> releases.publish(caller, item, new Publication(format, content, null), expected).release());
+    }
+
+    void publishEarlier(ItemKey item, String properties) {
+        earlierRelease.publish(ADMIN, item, new Publication(DocumentFormat.PROPERTIES, properties, null),
+                new Expectation.Unread(releases.findRelease(ADMIN, item).map(one -> one.entry().version()).orElse(0L)));
     }
 
     Release shown(ItemKey item, SecretForm form) {

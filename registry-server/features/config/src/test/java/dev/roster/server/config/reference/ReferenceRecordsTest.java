@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.api.secrets.SecretStoreRequest;
 import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreFailure;
+import dev.roster.server.config.PastSecrets;
+import dev.roster.server.config.changeset.SealedDrafts;
+import dev.roster.server.config.secret.MarkedValues;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretReference;
@@ -65,6 +68,34 @@ class ReferenceRecordsTest extends ReferenceFixture {
 
         assertThat(ReferenceValues.read(stored("config/references/default/orders", values.toValue(),
                 "AQ4BBXZhdWx0AmRiA2tleQZTVEFHRUTKpMOzDQAEAcqkw7MNAAZzZWFsZWQ="))).isEqualTo(values);
+    }
+
+    @Test
+    void ownSecret() {
+        SecretName name = SecretName.of(HERE, "orders/db");
+        OwnSecret secret = new OwnSecret(name, 2, TIME, "ann", List.of("key"), true, List.of("billing-*"), "sealed");
+        assertThat(OwnSecret.read(stored("config/own-secret/default/orders/db", secret.toValue(),
+                "AQTKpMOzDQADYW5uAQNrZXkBAQliaWxsaW5nLSoGc2VhbGVk"))).isEqualTo(secret);
+
+        String sealed = new OwnSecret.Values(Map.of("key", "new"), Map.of("key", "old"))
+                .seal(vault, local.store.view(), name).content();
+        assertThat(vault.openBytes(new SecretPlace(HERE, "(secret orders/db)"), sealed)).asString()
+                .isEqualTo("\1\1\3key\3new\1\3key\3old");
+    }
+
+    @Test
+    void markedValues() {
+        publish("pin=plain");
+        publish("pin={secret}plain");
+        assertThat(local.store.view().find(Key.of("config/marking/default/orders/2"))).isPresent();
+        new PastSecrets(local.store, vault, new SealedDrafts()).round();
+
+        MarkedValues marked = MarkedValues.of(local.store.view(), ORDERS.secretPlace());
+        assertThat(vault.openBytes(new SecretPlace(HERE, "orders (marked)"), marked.sealed())).asString()
+                .isEqualTo("\1\1\3pin\5plain\4");
+        stored("config/marked/default/orders", Value.of(Base64.getDecoder().decode("AQQGc2VhbGVk")), "AQQGc2VhbGVk");
+        assertThat(MarkedValues.of(local.store.view(), ORDERS.secretPlace()))
+                .isEqualTo(new MarkedValues(ORDERS.secretPlace(), 2, "sealed"));
     }
 
     @Test

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
+import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.PastSecrets;
 import dev.roster.server.config.Publication;
+import dev.roster.server.config.Release;
 import dev.roster.server.config.SecretForm;
+import dev.roster.server.config.changeset.SealedDrafts;
 import dev.roster.server.config.check.ItemReaders;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.ReferenceReader;
@@ -163,11 +167,13 @@ class ReferenceWritesTest extends ReferenceFixture {
     }
 
     @Test
-    void withoutAStoreAReferenceIsTextUntilOneIsBound() {
+    void aStoredReferenceWithoutAStoreIsTextUntilOneIsBound() {
         Outcome.await(local.store.commit(Txn.when(List.of(), new DeleteKeys(ReferenceReader.storeKey(HERE, "vault")))));
+        assertThatThrownBy(() -> publish(LOGIN)).hasMessageContaining("has no secret store vault");
+        publishEarlier(ORDERS, LOGIN + "size=1");
         publish(LOGIN);
-        publish(ADMIN, item("orders-api"), DocumentFormat.PROPERTIES, LOGIN + "a={vault}billing/db#key");
-        publish(ADMIN, item("billing"), DocumentFormat.PROPERTIES, LOGIN);
+        publishEarlier(item("orders-api"), LOGIN + "a={vault}billing/db#key");
+        publishEarlier(item("billing"), LOGIN);
         poll();
         assertThat(shown(ORDERS, SecretForm.MASKED).content()).isEqualTo(delivered()).isEqualTo(LOGIN);
 
@@ -189,10 +195,40 @@ class ReferenceWritesTest extends ReferenceFixture {
         stores.remove(ADMIN, HERE, "vault");
         assertThat(local.store.view().count(ReferenceValues.ALL)).isZero();
         assertThatThrownBy(() -> releases.rollBack(ADMIN, ORDERS, 2L, 1, null))
-                .hasMessageContaining("has been removed");
+                .hasMessageContaining("has no secret store vault");
         bind();
         releases.rollBack(ADMIN, ORDERS, 2L, 1, null);
         assertThat(delivered()).isEqualTo(login(1));
+    }
+
+    @Test
+    void storedTextThatLooksLikeAnOwnReferenceStaysText() {
+        String text = "link={roster}players/all#top\n";
+        publishEarlier(ORDERS, text);
+        publish(LOGIN + text);
+        rotate(2);
+        poll();
+
+        assertThat(delivered()).isEqualTo(login(2) + text);
+        assertThat(shown(ORDERS, SecretForm.MASKED).content()).endsWith(text);
+        publish("size=1");
+        releases.rollBack(ADMIN, ORDERS, 3L, 1, null);
+        assertThat(delivered()).isEqualTo(text);
+    }
+
+    @Test
+    void theLeaderEncryptsThePastOfWhatEarlierReleasesHaveMarked() {
+        publishEarlier(ORDERS, "pin=first-plain-pin");
+        publishEarlier(ORDERS, "pin={secret}second-pin");
+        publishEarlier(ORDERS, "size=1");
+
+        PastSecrets past = new PastSecrets(local.store, vault, new SealedDrafts());
+        past.round();
+        past.round();
+
+        Release first = releases.getVersion(ADMIN, ORDERS, 1);
+        assertThat(first.masked()).isEqualTo("pin={cipher}***");
+        assertThat(new ConfigSecrets(vault).show(first, SecretForm.PLAIN).content()).isEqualTo("pin=first-plain-pin");
     }
 
     @Test

@@ -94,7 +94,7 @@ public final class ConfigEnvironments {
                 return Optional.empty();
             }
             byLabel.put(label, new ConfigFiles(view, namespace.orElse(labels.home()), caller, documents,
-                    namespace.isEmpty() ? snapshots.get(label) : null));
+                    namespace.isEmpty() ? snapshots.get(label) : null, file -> secrets.conceal(view, file)));
         }
         return Optional.of(new Reading(query, byLabel, view.revision().value()));
     }

@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ final class ConfigFiles implements FileSearch.Tree {
     private final @Nullable GitTree git;
     private final @Nullable Snapshot snapshot;
     private final Set<String> unavailable;
+    private final UnaryOperator<Release> conceal;
     private final Caller caller;
     private final ReadDocuments documents;
     private final Map<ItemKey, Long> tried = new HashMap<>();
@@ -91,12 +93,17 @@ final class ConfigFiles implements FileSearch.Tree {
     }
 
     ConfigFiles(ReadView store, NamespaceName namespace, Caller caller, ReadDocuments documents) {
-        this(store, namespace, caller, documents, null);
+        this(store, namespace, caller, documents, null, UnaryOperator.identity());
     }
 
-    /** Presents a tag or commit of the namespace's repository instead of its items, unless that is null. */
+    /**
+     * Presents a tag or commit of the namespace's repository instead of its items, unless that is null.
+     *
+     * @param conceal encrypts the values of such a file that have become secrets
+     */
     ConfigFiles(ReadView store, NamespaceName namespace, Caller caller, ReadDocuments documents,
-            @Nullable Snapshot snapshot) {
+            @Nullable Snapshot snapshot, UnaryOperator<Release> conceal) {
+        this.conceal = conceal;
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
         this.view = new ConfigView(store);
         this.namespace = namespace;
@@ -238,7 +245,7 @@ final class ConfigFiles implements FileSearch.Tree {
         view.missingValue(release).ifPresent(reference -> {
             throw unusable(path, "refers to " + reference + ", which the followed branch does not");
         });
-        return view.withReferences(release);
+        return view.withReferences(conceal.apply(release));
     }
 
     private GitUnavailableException unusable(String path, String why) {

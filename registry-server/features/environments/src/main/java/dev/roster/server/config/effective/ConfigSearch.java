@@ -4,6 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemNotes;
+import dev.roster.server.config.PastSecrets;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage.Hit;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage.Position;
@@ -69,7 +70,7 @@ public final class ConfigSearch {
      *     no longer kept
      */
     public SearchPage search(Caller caller, SearchQuery query, int limit, @Nullable Position from) {
-        ReadView stored = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
+        ReadView stored = from == null ? store.view() : PastSecrets.viewAt(store, new Revision(from.revision()));
         ConfigView view = new ConfigView(stored);
         List<ItemKey> items = view.itemKeys(query.namespace(), from == null ? null : from.item(),
                 item -> caller.may(Role.READER, item.place()), MAX_ITEMS + 1);

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.PastSecrets;
+import dev.roster.server.config.changeset.SealedDrafts;
 import dev.roster.server.config.effective.ConfigEnvironment;
 import dev.roster.server.config.effective.ConfigEnvironments;
 import dev.roster.server.config.effective.ConfigEnvironments.Reading;
@@ -106,6 +108,19 @@ class GitLabelsTest extends GitFixture {
                     .as("needs the item and its secrets").isInstanceOf(ForbiddenException.class);
         }
         assertThat(push(Map.of("orders/application.yml", "a: four"))).isNull();
+    }
+
+    @Test
+    void anOlderCommitHidesWhatHasBecomeASecret() {
+        String plain = follow(Edits.REFUSE, Map.of("orders.yml", "a: plain-password"));
+        allowRevisions();
+        assertThat(push(Map.of("orders.yml", "a: '{secret}another-password'"))).isNull();
+        new PastSecrets(local.store, vault, new SealedDrafts()).round();
+
+        EnvironmentQuery query = new EnvironmentQuery(List.of("orders"), List.of("dev"), List.of(plain));
+        assertThatThrownBy(() -> environments.open(ADMIN, query).orElseThrow().environment())
+                .isInstanceOf(ForbiddenException.class);
+        assertThat(value(plain)).isEqualTo("plain-password");
     }
 
     @Test

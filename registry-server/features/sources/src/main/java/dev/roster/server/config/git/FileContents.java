@@ -130,7 +130,7 @@ final class FileContents {
         FileWarning.summary(path, publication.duplicateKeys()).ifPresent(warnings::add);
         FileWarning.summary(path, publication.format().surprises(publication.content())).ifPresent(warnings::add);
         FileWarning.summary(path,
-                ReferenceRules.warning(view, namespace, publication.format(), publication.content()).stream().toList())
+                ReferenceRules.warning(publication.content()).stream().toList())
                 .ifPresent(warnings::add);
         SecretPlace place = new SecretPlace(namespace, slot.item().value());
         return new Usable(publication,

@@ -158,7 +158,7 @@ public final class ConfigImports {
         findings.candidates().forEach(one -> caller.require(Role.EDITOR, new ItemKey(to, one.name()).place()));
         progress.reached(Phase.READING, findings.candidates().size(), findings.candidates().size());
         ReadView view = Outcome.await(store.linearizableView());
-        findings.warn(one -> ReferenceRules.warning(view, to, one.publication().format(), one.publication().content()));
+        findings.warn(one -> ReferenceRules.warning(one.publication().content()));
         findings.warn(one -> ImportChecks.springCipher(one.publication()));
         findings.warn(one -> ImportChecks.plainPassword(view, new ItemKey(to, one.name()), one.publication()));
         ImportPlan seen = plan(caller, view, to, findings, options);

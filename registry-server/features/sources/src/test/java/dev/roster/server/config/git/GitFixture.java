@@ -90,7 +90,7 @@ abstract class GitFixture {
             access = new GitAccess(clones, vault, PATIENCE);
             sources = new GitSources(local.store, vault, clones);
             releases = new ConfigReleases(writing, local.clock, meters, vault,
-                    new GitEdits(local.store, access, metrics), null, new PlannedGrayReleases(reports));
+                    new GitEdits(local.store, access, metrics), null, new PlannedGrayReleases(reports), null);
             fetcher = new GitFetcher(writing, access, releases, new AuditLog(),
                     _ -> new PutKey(Key.of("audit"), Value.EMPTY), () -> 7, local.clock, metrics);
         }

@@ -15,6 +15,7 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.fixture.MemorySecretStore;
 import dev.roster.server.fixture.Vaults;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -44,7 +45,8 @@ abstract class ImportFixture {
     final LocalStore local = new LocalStore();
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final AuditWriter audit = new AuditWriter("a", local.clock, new SecureRandom());
-    final SecretVault vault = Vaults.open(local);
+    final MemorySecretStore remote = new MemorySecretStore();
+    final SecretVault vault = Vaults.open(local).with(remote.clients);
     final ConfigReleases releases = DefaultPlans.releases(local, vault);
     final ConfigImports imports = imports(local.store, releases);
     final ConfigExports exports = new ConfigExports(local.store);

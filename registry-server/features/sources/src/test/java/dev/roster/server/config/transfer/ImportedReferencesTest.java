@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.config.format.DocumentFormat;
-import dev.roster.server.fixture.MemorySecretStore;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -13,20 +13,24 @@ class ImportedReferencesTest extends ImportFixture {
 
     @BeforeEach
     void bind() {
+        remote.secrets.put("db", Map.of("password", "a password"));
+        remote.bind(local, vault, OTHER, null, "*", "*");
         publish(OTHER, "a", DocumentFormat.PROPERTIES, "p={vault}db#password");
-        new MemorySecretStore().bind(local, vault, OTHER, null, "*", "*");
     }
 
     @Test
     void aCopyIsRejected() {
         assertThatThrownBy(() -> imports.copy(EDITOR, OTHER, SHOP, ImportOptions.DEFAULT, (_, _, _) -> {}))
-                .hasMessageContaining("has no secret store");
+                .satisfies(ImportedReferencesTest::namesTheStore);
     }
 
-    /** An archive does not say whether the text was a reference. */
     @Test
-    void anImportWarns() {
-        assertThat(bring(export(OTHER), ImportOptions.DEFAULT).items())
-                .anyMatch(item -> item.takenFor().contains("no secret store"));
+    void anImportIsRejected() {
+        assertThatThrownBy(() -> bring(export(OTHER), ImportOptions.DEFAULT))
+                .satisfies(ImportedReferencesTest::namesTheStore);
+    }
+
+    private static void namesTheStore(Throwable rejection) {
+        assertThat(((ImportException) rejection).report().toString()).contains("has no secret store vault");
     }
 }

@@ -1,0 +1,126 @@
+package dev.roster.server.api.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.api.security.User;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a reader without the right can find of a password after it was marked, in the cases that random changes do not reach. */
+@Timeout(120)
+class PastSecretsTest extends NamespaceTest {
+
+    private static final String PASSWORD = "Plain-4411-password";
+
+    private String version(User reader, String item, long version) {
+        return reader.read("/configs/" + item + "/versions/" + version).get("content").asString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            properties | db.pin=#;url=jdbc:x?password=#   | db.pin={secret}#
+            properties | old.name=#                       | new.name={secret}#
+            properties | db.pin=#                         | db.pin={secret}another-password
+            yaml       | db: {pin: &pin #};cache: *pin    | db: {pin: "{secret}#"}
+            yaml       | pin: !!str #                     | pin: "{secret}#"
+            json       | {"pin": "#"}                     | {"pin": "{secret}#"}
+            toml       | pin = "#"                        | pin = "{secret}#"
+            xml        | <pin>#</pin>                     | <pin>{secret}#{/secret}</pin>
+            text       | pin: #;size: 1                   | pin: {secret}another-password{/secret};size: 1
+            """)
+    void anEarlierVersionIsEncryptedAndKeepsItsMeaning(String format, String before, String after) {
+        UnaryOperator<String> text = one -> one.replace("#", PASSWORD).replace(';', '\n');
+        long plain = admin().publish("orders", format, text.apply(before));
+        String hash = admin().read("/configs/orders").get("contentHash").asString();
+        admin().publish("orders", format, text.apply(after));
+
+        assertThat(admin().read("/configs/orders/versions/" + plain).toString()).doesNotContain(PASSWORD, hash);
+        assertThat(version(user("holder", "reader", true), "orders", plain).split(PASSWORD, -1))
+                .hasSize(before.split("#|\\*pin", -1).length);
+    }
+
+    @Test
+    void commentsDraftsAndTheItemBeforeARenamingLoseIt() {
+        String text = "# was " + PASSWORD + "\npin=" + PASSWORD + "\n";
+        long old = admin().publish("order", "properties", text);
+        admin().ok("DELETE", "/configs/order", "");
+        admin().ok("PUT", "/configs/orders",
+                "{" + document("properties", text) + ", 'comment': 'Use " + PASSWORD + "'}");
+        long set = admin().createSet();
+        admin().draft(set, "orders", "properties", text + "size=2\n");
+        admin().publish("orders", "properties", "pin={secret}" + PASSWORD + "\n");
+
+        assertThat(List.of("/configs/order/versions/" + old, "/configs/orders/versions/1",
+                "/change-sets/" + set + "/drafts/orders"))
+                .allSatisfy(path -> assertThat(admin().read(path).toString()).contains("pin={cipher}")
+                        .doesNotContain(PASSWORD));
+    }
+
+    @Test
+    void whatTheItemStillShowsStays() {
+        String development = "---\nspring.config.activate.on-profile: dev\npin: dev\n";
+        long plain = admin().publish("orders", "yaml", "user: postgres\npin: postgres\n" + development);
+        admin().publish("orders", "yaml", "user: postgres\npin: '{secret}postgres'\n" + development);
+
+        assertThat(version(admin(), "orders", plain)).isEqualTo("user: postgres\npin: \"{cipher}***\"\n" + development);
+    }
+
+    @Test
+    void anAuthorCannotTestGuesses() {
+        admin().publish("orders", "properties", "pin={secret}" + PASSWORD + "\n");
+        String secret = admin().read("/configs/orders?secrets=cipher").get("content").asString();
+        long guessing = admin().publish("orders", "properties", secret + "guess=" + PASSWORD + "\n");
+        admin().publish("orders", "properties", "size=1\n");
+        admin().publish("orders", "properties", secret + "other={secret}anything\n");
+
+        assertThat(version(admin(), "orders", guessing)).contains("guess=" + PASSWORD);
+    }
+
+    @Test
+    void theStoresHistoryDoesNotReturnIt() throws Exception {
+        admin().publish("billing", "properties", "pin=1\n");
+        admin().publish("orders", "properties", "size=1\n");
+        long since = admin().read("/configs/orders").get("revision").asLong();
+        admin().publish("orders", "properties", "pin=" + PASSWORD + "\n");
+        String search = "/api/v1/config-search?namespace=" + namespace + "&path=pin&limit=1";
+        String cursor = admin().read(search).get("nextCursor").asString();
+        admin().publish("orders", "properties", "pin={secret}" + PASSWORD + "\n");
+        admin().publish("orders", "properties", "last=version\n");
+
+        assertThat(admin().status("GET", search + "&cursor=" + cursor, "")).isEqualTo(410);
+        HttpRequest watch = json(asAdmin("/api/v1/watch"), "POST",
+                "{\"since\": %d, \"configs\": [{\"namespace\": \"%s\", \"name\": \"orders\"}]}".formatted(since,
+                        namespace))
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient();
+                Stream<String> lines = client.send(watch, HttpResponse.BodyHandlers.ofLines()).body()) {
+            assertThat(lines.takeWhile(line -> !line.contains("last=version")))
+                    .noneMatch(line -> line.contains(PASSWORD));
+        }
+    }
+
+    @Test
+    void aSubscriberGetsNoRewrittenVersion() throws Exception {
+        admin().publish("orders", "properties", "pin=" + PASSWORD + "\nsize=1\n");
+        HttpRequest watch = json(withToken(get("/api/v1/watch"), user("holder", "reader", true).token()), "POST",
+                "{\"configs\": [{\"namespace\": \"%s\", \"name\": \"orders\"}]}".formatted(namespace)).build();
+        try (HttpClient client = HttpClient.newHttpClient();
+                Stream<String> lines = client.send(watch, HttpResponse.BodyHandlers.ofLines()).body()) {
+            Iterator<String> events = lines.filter(line -> line.contains("size=")).iterator();
+            assertThat(events.next()).contains("size=1");
+            admin().publish("orders", "properties", "pin={secret}" + PASSWORD + "\nsize=2\n");
+            assertThat(events.next()).contains("size=2");
+            admin().publish("orders", "properties", "size=3\n");
+            assertThat(events.next()).contains("size=3");
+        }
+    }
+}

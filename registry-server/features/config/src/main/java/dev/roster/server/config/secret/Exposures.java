@@ -1,0 +1,278 @@
+package dev.roster.server.config.secret;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentTexts;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.format.TextQuotes;
+import dev.roster.server.config.secret.KeptSecrets.Property;
+import dev.roster.server.config.secret.KeptSecrets.Slot;
+import dev.roster.server.config.secret.KeptSecrets.Stored;
+import dev.roster.server.config.secret.MarkedValues.Marked;
+import dev.roster.server.config.spring.SpringName;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.ReadView;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the plain values in an item's earlier texts that later ones have made secret, and encrypts them. A value is exposed if it
+ * stands at a property that became a secret or a reference, or contains such a value or a new secret. What the item still shows
+ * is no secret. Holds plaintext; not thread-safe.
+ */
+public final class Exposures {
+
+    /** Stands in a comment for a value, which cannot be encrypted there. */
+    private static final String REMOVED = "(secret)";
+
+    /** A shorter value is found by chance in any XML or plain text. */
+    private static final int MIN_TEXT_CHARACTERS = 4;
+
+    private final SecretVault vault;
+    private final SecretPlace place;
+    private final Stored current;
+    private final Map<Slot, Set<String>> visible = new HashMap<>();
+    private final Map<String, Long> secretSince = new HashMap<>();
+    private final Map<Stored, Long> secretTexts = new LinkedHashMap<>();
+    private final Set<Marked> marked = new LinkedHashSet<>();
+    private final Set<Marked> found = new LinkedHashSet<>();
+    private final Set<Compare> compares = new LinkedHashSet<>();
+
+    /** Equal texts stay equal, as undo and the detection of repeated publications expect. */
+    private final Map<List<String>, String> tokens = new HashMap<>();
+
+    /**
+     * Starts with the values that are known to be secret.
+     *
+     * @param content the item's current text; empty if it is deleted
+     */
+    public Exposures(SecretVault vault, SecretPlace place, DocumentFormat format, String content, Set<Marked> known) {
+        this.vault = vault;
+        this.place = place;
+        this.current = new Stored(format, content, false);
+        marked.addAll(known);
+        slots(format, content).forEach((property, slot) -> {
+            if (!isSecret(property.value())) {
+                visible.computeIfAbsent(slot, _ -> new HashSet<>()).add(property.value());
+            }
+        });
+    }
+
+    /** Returns whether a text has a secret or a reference at a place where the text before it has none. */
+    public static boolean marksMore(DocumentFormat oldFormat, String old, DocumentFormat format, String content) {
+        if (!mayHaveSecrets(content) || content.equals(old)) {
+            return false;
+        }
+        return SecretVault.isMarkedUp(format)
+                ? format != oldFormat || count(format, content) > count(oldFormat, old)
+                : !mayHaveSecrets(old) || !secretSlots(oldFormat, old).containsAll(secretSlots(format, content));
+    }
+
+    /** Returns false if a text certainly has no encrypted secret and no reference. */
+    public static boolean mayHaveSecrets(String content) {
+        return SecretText.hasToken(content) || SecretReference.mayBeIn(content);
+    }
+
+    private static int count(DocumentFormat format, String content) {
+        return SecretText.tokens(content).size() + SecretReference.allIn(format, content).size();
+    }
+
+    private static Set<Slot> secretSlots(DocumentFormat format, String content) {
+        return slots(format, content).entrySet().stream().filter(one -> isSecret(one.getKey().value()))
+                .map(Map.Entry::getValue).collect(Collectors.toSet());
+    }
+
+    private static boolean isSecret(String value) {
+        return SecretText.hasToken(value)
+                || SecretReference.parse(value).filter(one -> !one.isOwn() || !one.field().isEmpty()).isPresent();
+    }
+
+    /** A text that cannot be read has no secrets either, since they could not have been encrypted. */
+    private static Map<Property, Slot> slots(DocumentFormat format, String content) {
+        try {
+            return KeptSecrets.slots(format, content);
+        } catch (InvalidArgumentException | IllegalArgumentException e) {
+            return Map.of();
+        }
+    }
+
+    /**
+     * Notes the secrets of a version, which then count for all earlier ones.
+     *
+     * @param isNew whether an encrypted secret came with this version. The values of others are not searched for, because an
+     *     author who may not read them could then test guesses.
+     */
+    public void markedBy(long version, DocumentFormat format, String content, Predicate<String> isNew) {
+        if (!mayHaveSecrets(content)) {
+            return;
+        }
+        secretSlots(format, content).forEach(slot -> secretSince.merge(slot.name(), version, Math::max));
+        if (SecretVault.isMarkedUp(format)) {
+            secretTexts.put(new Stored(format, content, false), version);
+        }
+        for (DocumentText text : SecretText.hasToken(content)
+                ? SecretVault.texts(format, content, false)
+                : List.<DocumentText>of()) {
+            String token = SecretVault.inner(text);
+            if (isNew.test(token)) {
+                vault.reveal(place, text.path(), token)
+                        .ifPresent(value -> marked.add(new Marked(identity(text.path()), value, version)));
+            }
+        }
+    }
+
+    /** Notes the plain values that an earlier text has at properties that became secret. */
+    public void search(long version, DocumentFormat format, String content) {
+        if (SecretVault.isMarkedUp(format)) {
+            secretTexts.forEach((later, since) -> {
+                String text = version < since
+                        ? new KeptTextSecrets(later, List.of(), Set.of()).mark(format, content)
+                        : "";
+                DocumentTexts.between(text, SecretText.MARK, SecretText.MARK_END).texts().forEach(value -> marked
+                        .add(new Marked("", SecretVault.inner(value).substring(SecretText.MARK.length()), since)));
+            });
+            return;
+        }
+        slots(format, secretSince.isEmpty() ? "" : content).forEach((property, slot) -> {
+            long since = secretSince.getOrDefault(slot.name(), 0L);
+            // The property may stay plain for some profile.
+            if (version < since && SecretText.exposes(property.value()) && !visible.containsKey(slot)) {
+                marked.add(new Marked(slot.name(), property.value(), since));
+            }
+        });
+    }
+
+    /** Returns the values that are secret now. */
+    public Set<Marked> marked() {
+        return marked;
+    }
+
+    /** Returns those that {@link #conceal} has met. */
+    public Set<Marked> found() {
+        return found;
+    }
+
+    /** Returns the preconditions for storing the results of {@link #conceal}. */
+    public Set<Compare> compares() {
+        return compares;
+    }
+
+    /** Returns whether a text has one of the values at the property that it was marked at. */
+    public boolean isIn(DocumentFormat format, String content) {
+        return marked.stream().anyMatch(one -> content.contains(one.value()) && slots(format, content).entrySet()
+                .stream()
+                .anyMatch(
+                        at -> at.getValue().name().equals(one.property()) && at.getKey().value().equals(one.value())));
+    }
+
+    /** Returns an earlier text with the exposed values encrypted. */
+    public String conceal(ReadView view, long version, DocumentFormat format, String content) {
+        List<Marked> values = marked.stream().filter(one -> version < one.before()).toList();
+        if (values.isEmpty()) {
+            return content;
+        }
+        if (SecretVault.isMarkedUp(format)) {
+            return concealInText(view, values, format, content);
+        }
+        SecretSearch search = search(values);
+        Set<List<String>> pairs = values.stream().map(one -> List.of(one.property(), one.value()))
+                .collect(Collectors.toSet());
+        Map<Property, Slot> slots = slots(format, content);
+        DocumentTexts.Selector exposed = (document, path, value) -> SecretText.exposes(value)
+                && (search.isIn(value) || pairs.contains(List.of(identity(path), value)))
+                && !Optional.ofNullable(slots.get(new Property(document, path, value))).map(visible::get)
+                        .orElse(Set.of()).contains(value);
+        List<DocumentText> texts = slots.isEmpty() ? List.of() : DocumentTexts.select(format, content, exposed).texts();
+        String text = content;
+        if (!texts.stream().allMatch(DocumentText::hasPlace)) {
+            text = withoutAnchors(content, texts);
+            // What is written with escapes or in several lines cannot be found as it is, and is removed line by line.
+            for (DocumentText left : DocumentTexts.select(format, text, exposed).texts()) {
+                for (String line : left.hasPlace()
+                        ? List.<String>of()
+                        : left.value().lines().filter(one -> !one.isBlank()).toList()) {
+                    found.addAll(values);
+                    text = text.replace(line, REMOVED);
+                }
+            }
+            texts = DocumentTexts.select(format, text, exposed).texts().stream().filter(DocumentText::hasPlace)
+                    .toList();
+        }
+        return SecretVault
+                .replace(text, texts, one -> TextQuotes.quote(format, encrypted(view, values, one.path(), one.value())))
+                .transform(rest -> Pattern.compile("(?m)(?:^\\s*[#!]|\\s#).*$").matcher(rest)
+                        .replaceAll(comment -> Matcher.quoteReplacement(concealInComment(version, comment.group()))));
+    }
+
+    /** Returns a comment without the values. */
+    public String concealInComment(long version, String comment) {
+        String text = comment;
+        for (Marked one : marked) {
+            if (version < one.before() && text.contains(one.value()) && search(List.of(one)).isIn(text)) {
+                found.add(one);
+                text = text.replace(one.value(), REMOVED);
+            }
+        }
+        return text;
+    }
+
+    private String concealInText(ReadView view, List<Marked> values, DocumentFormat format, String content) {
+        String text = content;
+        String shown = SecretText.mask(current.content());
+        for (Marked one : values.stream().sorted(Comparator.comparingInt(one -> -one.value().length())).toList()) {
+            String written = TextQuotes.quote(format, one.value());
+            if (one.value().length() >= MIN_TEXT_CHARACTERS && !shown.contains(written)) {
+                text = KeptTextSecrets.outsideMarkers(text, part -> part.contains(written)
+                        ? part.replace(written, encrypted(view, List.of(one), "", one.value()) + SecretText.TOKEN_END)
+                        : part);
+            }
+        }
+        return text;
+    }
+
+    /** A YAML secret cannot have an anchor or a tag, so the value is written out, also wherever an alias has it. */
+    private static String withoutAnchors(String content, List<DocumentText> texts) {
+        String text = content;
+        for (String value : texts.stream().filter(one -> !one.hasPlace()).map(DocumentText::value).distinct()
+                .toList()) {
+            Pattern anchored = Pattern
+                    .compile("(?:(?:&(\\S+)|!\\S*)\\s+)+([\"']?)" + Pattern.quote(value) + "\\2(?![^\\s,\\]}])");
+            String written = Matcher.quoteReplacement(TextQuotes.quote(DocumentFormat.YAML, value));
+            for (MatchResult match : anchored.matcher(text).results().filter(one -> one.group(1) != null).toList()) {
+                text = text.replaceAll("(?<=[\\s\\[,])\\*" + Pattern.quote(match.group(1)) + "(?![^\\s,\\]}])",
+                        written);
+            }
+            text = anchored.matcher(text).replaceAll(written);
+        }
+        return text;
+    }
+
+    private String encrypted(ReadView view, List<Marked> values, String path, String value) {
+        values.stream().filter(one -> value.contains(one.value())).forEach(found::add);
+        return tokens.computeIfAbsent(List.of(path, value), _ -> {
+            SecretVault.Sealed sealed = vault.encrypt(view, place, path, value);
+            compares.addAll(sealed.compares());
+            return sealed.content();
+        });
+    }
+
+    private SecretSearch search(List<Marked> values) {
+        return new SecretSearch(values.stream().map(Marked::value).collect(Collectors.toSet()), current.content());
+    }
+
+    private static String identity(String path) {
+        return path.isEmpty() ? "" : SpringName.of(path).identity();
+    }
+}
