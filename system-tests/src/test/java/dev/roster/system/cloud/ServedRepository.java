@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.roster.server.config.git.jgit.NoMachineSettings;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -15,11 +16,12 @@ import java.util.zip.GZIPInputStream;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.transport.PacketLineOut;
+import org.eclipse.jgit.transport.ReceivePack;
 import org.eclipse.jgit.transport.RefAdvertiser.PacketLineOutRefAdvertiser;
 import org.eclipse.jgit.transport.UploadPack;
 import org.eclipse.jgit.util.FileUtils;
 
-/** A Git repository in a folder, which others fetch on loopback by Git's smart HTTP. */
+/** A Git repository in a folder, which others fetch and push to on loopback by Git's smart HTTP. */
 public final class ServedRepository implements AutoCloseable {
 
     private final Path folder;
@@ -71,7 +73,36 @@ public final class ServedRepository implements AutoCloseable {
         git.checkout().setCreateBranch(true).setName(name).call();
     }
 
+    private void receive(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            ReceivePack receiver = new ReceivePack(git.getRepository());
+            receiver.setBiDirectionalPipe(false);
+            boolean begins = exchange.getRequestMethod().equals("GET");
+            exchange.getResponseHeaders().set("Content-Type",
+                    "application/x-git-receive-pack-" + (begins ? "advertisement" : "result"));
+            exchange.sendResponseHeaders(200, 0);
+            if (begins) {
+                PacketLineOut lines = new PacketLineOut(exchange.getResponseBody());
+                lines.writeString("# service=git-receive-pack\n");
+                lines.end();
+                receiver.sendAdvertisedRefs(new PacketLineOutRefAdvertiser(lines));
+            } else {
+                receiver.receive(body(exchange), exchange.getResponseBody(), null);
+            }
+        }
+    }
+
+    private static InputStream body(HttpExchange exchange) throws IOException {
+        return exchange.getRequestHeaders().containsKey("Content-Encoding")
+                ? new GZIPInputStream(exchange.getRequestBody())
+                : exchange.getRequestBody();
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
+        if (exchange.getRequestURI().toString().endsWith("git-receive-pack")) {
+            receive(exchange);
+            return;
+        }
         try (exchange; UploadPack sender = new UploadPack(git.getRepository())) {
             sender.setBiDirectionalPipe(false);
             sender.setExtraParameters(List.of("version=2"));
@@ -83,8 +114,7 @@ public final class ServedRepository implements AutoCloseable {
                 sender.sendAdvertisedRefs(
                         new PacketLineOutRefAdvertiser(new PacketLineOut(exchange.getResponseBody())));
             } else {
-                boolean packed = exchange.getRequestHeaders().containsKey("Content-Encoding");
-                sender.upload(packed ? new GZIPInputStream(exchange.getRequestBody()) : exchange.getRequestBody(),
+                sender.upload(body(exchange),
                         exchange.getResponseBody(), null);
             }
         }
