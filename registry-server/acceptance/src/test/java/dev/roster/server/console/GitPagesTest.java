@@ -39,6 +39,18 @@ class GitPagesTest extends ChangesTest {
     }
 
     @Test
+    void advisesAReferenceInsteadOfEncryptingAPlainPassword() {
+        follow("COMMIT");
+        host.commit(Map.of("orders.yml", "password: hunter2\n"));
+        push("Fetch now");
+
+        open("/plain-passwords");
+
+        assertThat(shown("main")).contains("orders", "{roster}", "Git history").doesNotContain("hunter2");
+        assertThat(browser.page().select("#encrypt")).isEmpty();
+    }
+
+    @Test
     void theOverviewListsTheRepositoryWhileItsHeadIsNotPublished() {
         publish("own", "a: 0\n");
         publish("second", "a: 0\n");

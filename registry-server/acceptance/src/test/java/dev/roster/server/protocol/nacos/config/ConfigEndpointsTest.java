@@ -80,6 +80,15 @@ class ConfigEndpointsTest extends ServerTest {
     }
 
     @Test
+    void aMisspelledMarkerIsNotStoredAsPlainTextInstead() {
+        HttpResponse<String> refusal = publish("a: {Secret}hunter2", "");
+
+        assertThat(refusal.statusCode()).isEqualTo(400);
+        assertThat(refusal.body()).contains("misspelled marker").doesNotContain("hunter2");
+        assertThat(call("GET", V1, "").statusCode()).isEqualTo(404);
+    }
+
+    @Test
     void manyWhoPublishOneNameAtOnceAllSucceed() {
         List<CompletableFuture<String>> answers = IntStream.range(0, 60).mapToObj(
                 i -> CompletableFuture.supplyAsync(() -> publish("a: " + i, "").body(), Thread::startVirtualThread))
