@@ -68,7 +68,8 @@ class ClientGatewayTest {
 
         assertThat(issued.token().role()).isEqualTo(Role.EDITOR);
         String basic = Base64.getEncoder().encodeToString("mira:pässword:x".getBytes(StandardCharsets.UTF_8));
-        assertThat(requests).containsExactly("POST /api/v1/tokens Basic " + basic + " - -");
+        assertThat(requests).containsExactly("GET /api/v1/identity Basic " + basic + " - -",
+                "POST /api/v1/tokens Basic " + basic + " - -");
     }
 
     @Test

@@ -51,10 +51,19 @@ class StoredReauthorizationTest {
     }
 
     @Test
-    void goesOnForATokenWhenThePasswordChanges() {
+    void endsForATokenWhenAnAdminResetsThePassword() {
         Caller eve = byToken(null);
 
         fixture.users.put(ADMIN, EVE, null, "another fine password");
+
+        assertThat(reauthorization.holds(eve)).isFalse();
+    }
+
+    @Test
+    void goesOnForATokenThatAResetKeeps() {
+        Caller eve = byToken(null);
+
+        fixture.users.put(ADMIN, EVE, null, "another fine password", null, true);
         assertThat(reauthorization.holds(eve)).isTrue();
 
         fixture.users.put(ADMIN, EVE, Role.READER, null);
