@@ -161,6 +161,13 @@ public final class IdentityProvider {
             answer = unscoped.indicatesSuccess() ? unscoped : answer;
         }
         OIDCTokens issued = issued(answer, present.refresh());
+        Instant now = clock.instant();
+        if (opaque && issued.getIDToken() == null && now.isBefore(present.end())) {
+            // A new ID token is optional (OpenID Connect Core, 12.2), and the present one vouches only for its own access token.
+            RefreshToken rotated = issued.getRefreshToken();
+            return new ProviderTokens(present.access(), now, present.end(),
+                    rotated == null ? present.refresh() : rotated.getValue(), present.identity(), present.paired());
+        }
         return tokens(issued, present.refresh(), signOutHint(issued).orElse(present.identity()));
     }
 

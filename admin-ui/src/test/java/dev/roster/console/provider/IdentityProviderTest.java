@@ -211,4 +211,16 @@ class IdentityProviderTest {
         assertThatExceptionOfType(Refused.class).isThrownBy(() -> provider.refresh(second))
                 .withMessageContaining("at_hash");
     }
+
+    @Test
+    void keepsAnOpaqueTokenAndTheNewRefreshTokenIfARefreshHasNoIdentityToken() throws JOSEException {
+        provider = provider(true);
+        ProviderTokens first = signIn();
+        responses.add(Map.entry(200, """
+                {"token_type": "Bearer", "access_token": "second", "refresh_token": "after-second"}"""));
+
+        assertThat(provider.refresh(first))
+                .extracting(ProviderTokens::bearer, ProviderTokens::end, ProviderTokens::refresh)
+                .containsExactly(first.bearer(), first.end(), "after-second");
+    }
 }

@@ -6,6 +6,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -51,7 +52,14 @@ record ProviderSession(Client client, String refreshToken, long refreshAt, long 
 
         /** Exchanges a grant for tokens. The server validates them; here only their lifetime is read. */
         Tokens redeem(ProviderHttp http, Map<String, String> grant, Instant now) throws InterruptedException {
-            JsonNode response = http.post(tokenEndpoint, ProviderHttp.encode(identify(grant)));
+            return tokens(post(http, grant), "", now);
+        }
+
+        private JsonNode post(ProviderHttp http, Map<String, String> grant) throws InterruptedException {
+            return http.post(tokenEndpoint, ProviderHttp.encode(identify(grant)));
+        }
+
+        private Tokens tokens(JsonNode response, String refreshToken, Instant now) {
             String access = ProviderHttp.text(response, "access_token");
             String identity = ProviderHttp.text(response, "id_token");
             if (!access.matches("[!-~&&[^{]]+") || (opaque && !identity.matches("[\\w.-]+"))) {
@@ -61,9 +69,8 @@ record ProviderSession(Client client, String refreshToken, long refreshAt, long 
             long lifetime = Stream.of((long) response.path("expires_in").asInt(0), lifetime(opaque ? identity : access))
                     .filter(seconds -> seconds > 0).min(Long::compare).orElse(ASSUMED_LIFETIME_SECONDS);
             long expiry = now.getEpochSecond() + lifetime;
-            String rotated = ProviderHttp.text(response, "refresh_token");
             return new Tokens(opaque ? identity + "~" + access : access,
-                    new ProviderSession(this, rotated.isEmpty() ? grant.getOrDefault("refresh_token", "") : rotated,
+                    new ProviderSession(this, nextRefreshToken(response, refreshToken),
                             expiry - Math.min(REFRESH_AHEAD_SECONDS, lifetime / 2), expiry));
         }
     }
@@ -80,10 +87,34 @@ record ProviderSession(Client client, String refreshToken, long refreshAt, long 
         }
     }
 
-    /** Repeats the scope, by which Entra ID selects the audience. */
-    Tokens refresh(Instant now) throws InterruptedException, Refused {
-        return client.redeem(new ProviderHttp(client.caFile()),
-                Map.of("grant_type", "refresh_token", "refresh_token", refreshToken, "scope", client.scope()), now);
+    private static String nextRefreshToken(JsonNode response, String present) {
+        String rotated = ProviderHttp.text(response, "refresh_token");
+        return rotated.isEmpty() ? present : rotated;
+    }
+
+    /**
+     * Returns the next tokens. A provider need not issue a new ID token (OpenID Connect Core, 12.2). The present one vouches
+     * only for the opaque access token that came with it, so both then stay until they expire.
+     */
+    Tokens refresh(String bearer, Instant now) throws InterruptedException, Refused {
+        JsonNode response = requestRefresh(new ProviderHttp(client.caFile()));
+        return client.opaque() && response.has("access_token") && ProviderHttp.text(response, "id_token").isEmpty()
+                ? new Tokens(bearer,
+                        new ProviderSession(client, nextRefreshToken(response, refreshToken), expiresAt, expiresAt))
+                : client.tokens(response, refreshToken, now);
+    }
+
+    /** Entra ID selects the audience by the scope. Others reject it if they have granted less (RFC 6749, 6). */
+    private JsonNode requestRefresh(ProviderHttp http) throws InterruptedException {
+        try {
+            return client.post(http,
+                    Map.of("grant_type", "refresh_token", "refresh_token", refreshToken, "scope", client.scope()));
+        } catch (ProviderFailure e) {
+            if (!Set.of("invalid_scope", "invalid_request").contains(e.error())) {
+                throw e;
+            }
+            return client.post(http, Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
+        }
     }
 
     /** Revokes the refresh token, or else the access token (RFC 7009), and describes the result. */

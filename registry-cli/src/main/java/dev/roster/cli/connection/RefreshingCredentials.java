@@ -34,8 +34,12 @@ final class RefreshingCredentials implements Supplier<Credentials> {
     public synchronized Credentials get() {
         if (isDue(session()) && now() >= retryAt) {
             try {
+                long asked = now();
                 context = refreshUninterruptibly();
-                failure = null;
+                failure = asked < session().expiresAt()
+                        ? null
+                        : new ProviderFailure(
+                                "Your login has expired, and the identity provider has issued no new ID token.", ENDED);
             } catch (CompletionException e) {
                 if (!(e.getCause() instanceof ProviderFailure cause)) {
                     throw e;
@@ -107,7 +111,7 @@ final class RefreshingCredentials implements Supplier<Credentials> {
         if (session.refreshToken().isEmpty()) {
             throw new ProviderFailure("Your login has expired.", ENDED);
         }
-        ProviderSession.Tokens next = session.refresh(terminal.time().now());
+        ProviderSession.Tokens next = session.refresh(saved.token(), terminal.time().now());
         return all.replacing(name, new Contexts.Context(saved.urls(), next.bearer(), false, saved.caFile(),
                 saved.namespace(), null, next.session()));
     }

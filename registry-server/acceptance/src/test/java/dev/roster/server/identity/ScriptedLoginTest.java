@@ -153,6 +153,38 @@ class ScriptedLoginTest {
     }
 
     @Test
+    void refreshesWithoutTheScopeIfLessWasGranted() {
+        respond("/token", "200 {'access_token':'old','refresh_token':'r','expires_in':300}",
+                "400 {'error':'invalid_scope'}", TOKENS);
+        login(0);
+        shell.advance(300);
+        requests.clear();
+
+        shell.run(0, "account blocks");
+
+        assertThat(requests.get(1)).contains("refresh_token=r").doesNotContain("scope");
+        assertThat(requests.getLast()).endsWith("Bearer new");
+    }
+
+    @Test
+    void keepsOpaqueTokensUntilTheyExpireIfARefreshHasNoIdToken() {
+        respond(OPTIONS, CLIENT.replace("false", "true"));
+        respond("/token", "200 {'access_token':'old','id_token':'a.b.c','refresh_token':'first','expires_in':300}",
+                "200 {'access_token':'new','refresh_token':'second'}",
+                "200 {'access_token':'new','refresh_token':'third'}");
+        login(0);
+        shell.advance(250);
+
+        shell.run(0, "account blocks");
+        assertThat(requests.getLast()).endsWith("Bearer a.b.c~old");
+        shell.advance(50);
+
+        assertThat(shell.run(1, "account blocks")).contains("no new ID token", "Sign in again");
+        assertThat(requests.getLast()).contains("refresh_token=second");
+        assertThat(shell.file()).content().contains("third");
+    }
+
+    @Test
     void trustsOnlyTheNamedIssuerOverTls() {
         assertThat(shell.run(1, "login --device --url=" + root, "--ca-file=" + ca)).contains("--provider-ca-file");
         respond(METADATA, "200 {'issuer':'ROOT/other'}");
