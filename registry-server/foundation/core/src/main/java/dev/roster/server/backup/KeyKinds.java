@@ -49,11 +49,12 @@ public final class KeyKinds {
                 "config/changeset-repair/", "config/draft/", "config/unreviewed/", "config/reviewed/", "canary-pauses/",
                 "canary-causes/", "coord/sessions/", "coord/locks/", "coord/elections/", "coord/semaphores/",
                 "coord/arrivals/", "registry-overrides/",
-                "backups/"),
+                "backups/", "rejected-sign-ins/", "config/secret-store-versions/"),
 
         /** It stays, unless the request asks for the backup's. */
         ACCESS("security/", "cluster/restore/excluded/console-session/", "config/rules/", "config/rollout-policy/",
                 "config/secret-store/", "config/secret-store-state/", "config/secret-store-removed/",
+                "config/secret-store-expiry/",
                 "manifest-owners/"),
 
         /** It is work in progress, which ends. */
