@@ -12136,7 +12136,7 @@ components:
         vaultNamespace: {type: string}
         mount: {type: string, description: 'By default `secret` or `database`'}
         region: {type: string, description: Required for AWS}
-        prefix: {type: string, description: Put before the path of each reference}
+        prefix: {type: string, description: 'Put before the path of each reference. For AWS, it may be the beginning of an ARN'}
     StoreConnectionType: {type: string, enum: [vault_kv, vault_database, aws_secrets_manager]}
     StoreConnectionAuth: {type: string, enum: [token, approle, kubernetes, access_key, aws_environment]}
     StoreAccess:
@@ -12164,6 +12164,7 @@ components:
         pollInterval: {type: string, format: duration}
         secrets: {type: integer, format: int32, description: How many of its secrets items refer to}
         failure: {$ref: '#/components/schemas/StoreFailure'}
+        credentialExpiresAt: {type: string, format: date-time, description: 'When its credential stops working. Absent if it does not, or if that is not known'}
     SecretStorePage:
       type: object
       required: [revision, items]

@@ -1,6 +1,7 @@
 package dev.roster.cli.admin;
 
 import dev.roster.api.secrets.ReferenceStatus;
+import dev.roster.api.secrets.SecretStore;
 import dev.roster.api.secrets.StoreFailure;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Result;
@@ -8,6 +9,7 @@ import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.ApiCommand;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.connection.NamespaceOptions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -55,11 +57,20 @@ final class ReferenceCommands {
             boolean current = all.stream().allMatch(one -> one.state() == ReferenceStatus.State.CURRENT);
             return Result.of(all, table.toString()).with(current ? ExitCode.DONE : ExitCode.FAILED);
         }
+    }
 
-        private static @Nullable String describe(@Nullable StoreFailure failure) {
-            return failure == null
-                    ? null
-                    : Table.cell(failure.cause()) + " since " + Table.cell(failure.since()) + ": " + failure.message();
+    @Command(name = "stores", description = "Lists the secret stores of a namespace, for its admins. Exits with 1 if one fails, or if its credential expires within 7 days.", footer = "%nExample: bin/roster secrets stores --namespace=shop")
+    static final class Stores extends InNamespace {
+
+        @Override
+        protected Result run(NamespaceApi api) {
+            List<SecretStore> all = api.client().api().list(api.get("/secret-stores"), SecretStore.class).items();
+            Table table = new Table("STORE", "SECRETS", "CREDENTIAL EXPIRES", "FAILURE");
+            all.forEach(
+                    one -> table.add(one.name(), one.secrets(), one.credentialExpiresAt(), describe(one.failure())));
+            Instant now = api.terminal().time().now();
+            boolean healthy = all.stream().allMatch(one -> one.failure() == null && !one.expiresSoonAfter(now));
+            return Result.of(all, table.toString()).with(healthy ? ExitCode.DONE : ExitCode.FAILED);
         }
     }
 
@@ -74,5 +85,11 @@ final class ReferenceCommands {
             return Result.of(Map.of("store", store), "The server will read " + store + " in a moment. See '"
                     + api.here("secrets references") + "'.");
         }
+    }
+
+    private static @Nullable String describe(@Nullable StoreFailure failure) {
+        return failure == null
+                ? null
+                : Table.cell(failure.cause()) + " since " + Table.cell(failure.since()) + ": " + failure.message();
     }
 }

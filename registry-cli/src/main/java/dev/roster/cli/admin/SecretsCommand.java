@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(name = "secrets", description = "Sets secrets, checks references to them, and rotates the keys that protect them.", subcommands = {
         OwnSecretCommands.ListSecrets.class, OwnSecretCommands.SetSecret.class, OwnSecretCommands.Revert.class,
         OwnSecretCommands.Delete.class, OwnSecretCommands.Move.class, ReferenceCommands.References.class,
-        ReferenceCommands.Refresh.class}, footer = OwnSecretCommands.EXAMPLE)
+        ReferenceCommands.Stores.class, ReferenceCommands.Refresh.class}, footer = OwnSecretCommands.EXAMPLE)
 public final class SecretsCommand {
     static final String EXAMPLE = "%nExample: bin/roster secrets rotate shop";
     private static final JsonMapper JSON = JsonMapper.builder().build();

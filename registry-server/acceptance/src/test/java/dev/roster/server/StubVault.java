@@ -14,6 +14,9 @@ public final class StubVault implements AutoCloseable {
     public volatile String password = "first-value";
     public volatile boolean sealed;
 
+    /** The seconds for which a token is valid, 0 for ever. */
+    public volatile int tokenTtl;
+
     private final HttpServer server;
 
     public StubVault() {
@@ -27,7 +30,7 @@ public final class StubVault implements AutoCloseable {
                 boolean fails = sealed;
                 byte[] body = JsonMapper.shared().writeValueAsBytes(fails
                         ? Map.of("errors", List.of("Vault is sealed"))
-                        : Map.of("data", Map.of("data", Map.of("password", password))));
+                        : Map.of("data", Map.of("data", Map.of("password", password), "ttl", tokenTtl)));
                 exchange.sendResponseHeaders(fails ? 503 : 200, body.length);
                 exchange.getResponseBody().write(body);
             }

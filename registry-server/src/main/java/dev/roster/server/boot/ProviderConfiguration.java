@@ -17,6 +17,7 @@ import dev.roster.server.security.Accounts;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Directory;
 import dev.roster.server.security.DirectorySync;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;
 import dev.roster.server.settings.LdapProperties;
@@ -143,10 +144,11 @@ class ProviderConfiguration {
     static class Ldap {
 
         @Bean
-        Directory directory(LdapProperties properties, SslBundles bundles, InstantSource clock, MeterRegistry meters) {
+        Directory directory(LdapProperties properties, SslBundles bundles, RejectedSignIns rejections,
+                InstantSource clock, MeterRegistry meters) {
             SSLContext tls = trust("roster.security.ldap.ssl-bundle", properties.sslBundle(), bundles);
-            return new LdapDirectory(properties.toSettings(), tls == null ? null : tls.getSocketFactory(), clock,
-                    meters);
+            return new LdapDirectory(properties.toSettings(), tls == null ? null : tls.getSocketFactory(), rejections,
+                    clock, meters);
         }
 
         @Bean

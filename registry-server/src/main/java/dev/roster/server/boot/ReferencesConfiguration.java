@@ -10,6 +10,7 @@ import dev.roster.server.config.reference.StorePoller;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
 import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -25,8 +26,13 @@ class ReferencesConfiguration {
     private static final Executor THREADS = task -> Thread.ofVirtual().name("secret-store").start(task);
 
     @Bean
-    OpenStores openStores(StoreClient.Factory factory) {
-        return new OpenStores(factory, THREADS);
+    RejectedSignIns rejectedSignIns(Store store, InstantSource clock) {
+        return new RejectedSignIns(store, clock);
+    }
+
+    @Bean
+    OpenStores openStores(StoreClient.Factory factory, Store store, InstantSource clock) {
+        return new OpenStores(factory, THREADS, store, clock);
     }
 
     @Bean

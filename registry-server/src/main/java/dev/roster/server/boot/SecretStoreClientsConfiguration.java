@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.config.reference.StoreClient;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.settings.RosterProperties;
 import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
@@ -11,7 +12,7 @@ import org.springframework.context.annotation.Configuration;
 class SecretStoreClientsConfiguration {
 
     @Bean
-    StoreClient.Factory storeClients(RosterProperties properties, InstantSource clock) {
-        return properties.secrets().clients(System.getenv(), clock);
+    StoreClient.Factory storeClients(RosterProperties properties, RejectedSignIns rejections, InstantSource clock) {
+        return properties.secrets().clients(System.getenv(), rejections, clock);
     }
 }

@@ -18,6 +18,7 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
 import dev.roster.server.registry.CheckHeaders;
 import dev.roster.server.secretstore.RemoteKeyWrapping;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.DataVersion;
@@ -57,10 +58,10 @@ class SecretsConfiguration {
 
     @Bean
     Wrapping secretsWrapping(ObjectProvider<KeyWrapping> added, RosterProperties properties, DataDirectory data,
-            SecureRandom random, Peers peers, ClusterView cluster, InstantSource clock) {
+            SecureRandom random, Peers peers, ClusterView cluster, RejectedSignIns rejections, InstantSource clock) {
         KeyProviders providers = KeyProviders.of(
                 added.getIfAvailable(() -> MasterKeys.of(properties, data.path(), random)), properties.secrets(),
-                System.getenv(), clock);
+                System.getenv(), rejections, clock);
         SharedKeyWrapping keys = new SharedKeyWrapping(providers, peers, cluster);
         keys.open();
         return new Wrapping(keys, providers);

@@ -6,6 +6,7 @@ import dev.roster.server.config.secret.MasterKeyUnavailableException;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.doctor.ServerSettings.Listener;
 import dev.roster.server.secretstore.RemoteKeyWrapping;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.raft.MemberAddress;
 import dev.roster.server.store.raft.MemberTls;
@@ -162,7 +163,8 @@ final class CertificateCheck {
 
     private List<Finding> keyServices() {
         try (KeyProviders providers = KeyProviders.of(KeyWrapping.unavailable("only services are tried"),
-                settings.roster().secrets(), System.getenv(), InstantSource.fixed(now))) {
+                settings.roster().secrets(), System.getenv(), new RejectedSignIns(null, InstantSource.fixed(now)),
+                InstantSource.fixed(now))) {
             return providers.services().stream().map(CertificateCheck::roundTrip).toList();
         } catch (StartRefusedException e) {
             return List.of(Finding.bad("master-key", String.valueOf(e.getMessage()), USABLE, e.action()));

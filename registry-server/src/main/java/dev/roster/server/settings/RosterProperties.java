@@ -7,6 +7,7 @@ import dev.roster.server.cpu.FairCpuExecutor.WorkLimits;
 import dev.roster.server.registry.check.AddressPolicy;
 import dev.roster.server.registry.check.CallPolicy;
 import dev.roster.server.secretstore.StoreClients;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.store.raft.MemberAddress;
 import dev.roster.server.store.raft.engine.AtomixReplicator;
 import jakarta.validation.Valid;
@@ -76,10 +77,10 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
             @DefaultValue @NestedConfigurationProperty AwsKmsProperties awsKms) {
 
         /** Returns the factory for clients of Vault and AWS, with this server's identity. */
-        public StoreClients clients(Map<String, String> environment, InstantSource clock) {
+        public StoreClients clients(Map<String, String> environment, RejectedSignIns rejections, InstantSource clock) {
             return new StoreClients(
                     () -> OutgoingCalls.read("roster.secrets.kubernetes-token-file", kubernetesTokenFile),
-                    environment, CaFile::trust, StoreClients.TIMEOUT, clock);
+                    environment, CaFile::trust, StoreClients.TIMEOUT, rejections, clock);
         }
     }
 

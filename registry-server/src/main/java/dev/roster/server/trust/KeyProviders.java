@@ -4,6 +4,7 @@ import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.secretstore.RemoteKeyWrapping;
 import dev.roster.server.secretstore.StoreClients;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.settings.RosterProperties;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,8 +41,8 @@ public final class KeyProviders implements KeyWrapping, AutoCloseable {
      * @throws StartRefusedException if their settings are invalid
      */
     public static KeyProviders of(KeyWrapping local, RosterProperties.Secrets settings, Map<String, String> environment,
-            InstantSource clock) {
-        StoreClients clients = settings.clients(environment, clock);
+            RejectedSignIns rejections, InstantSource clock) {
+        StoreClients clients = settings.clients(environment, rejections, clock);
         Map<String, RemoteKeyWrapping> services = new TreeMap<>();
         try {
             settings.transit().open(clients).ifPresent(service -> services.put("transit", service));

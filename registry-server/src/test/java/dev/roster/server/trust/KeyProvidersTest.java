@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.config.secret.MasterKeyUnavailableException;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.settings.RosterProperties;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -59,6 +60,6 @@ class KeyProvidersTest {
         return KeyProviders.of(KeyWrapping.unavailable("no local key"),
                 new Binder(new MapConfigurationPropertySource(map)).bindOrCreate("secrets",
                         RosterProperties.Secrets.class),
-                Map.of(), InstantSource.fixed(Instant.EPOCH));
+                Map.of(), new RejectedSignIns(null, InstantSource.system()), InstantSource.fixed(Instant.EPOCH));
     }
 }

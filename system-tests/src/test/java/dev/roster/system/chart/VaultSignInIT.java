@@ -9,6 +9,7 @@ import dev.roster.api.secrets.StoreConnection.Type;
 import dev.roster.server.config.reference.StoreClient;
 import dev.roster.server.secretstore.RemoteKeyWrapping;
 import dev.roster.server.secretstore.StoreClients;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.system.secretstore.VaultServer;
 import java.io.IOException;
@@ -42,7 +43,7 @@ class VaultSignInIT {
             kubernetes.helm("install", "demo", Path.of("../helm/roster").toAbsolutePath().toString(), "--set", values);
             Path file = directory.resolve("token");
             RosterProperties.Secrets settings = installedSettings(kubernetes, file);
-            StoreClients clients = settings.clients(Map.of(), () -> now);
+            StoreClients clients = settings.clients(Map.of(), new RejectedSignIns(null, () -> now), () -> now);
 
             try (StoreClient store = clients.open(new StoreConnection(Type.VAULT_KV, vault.uri(), null, Auth.KUBERNETES,
                     "kubernetes", "roster", null, "secret", null, ""), "");

@@ -12,11 +12,13 @@ import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.client.RosterClient;
 import dev.roster.server.config.reference.StoreClient;
 import dev.roster.server.secretstore.StoreClients;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.settings.CaFile;
 import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterProcessBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,8 @@ class AwsClientIT {
             moto.rotate("shop/db", ACCOUNT);
             assertThat(client.read("shop/db").fields())
                     .isEqualTo(Map.of("", ACCOUNT, "password", "pä\"ss", "rate", "1.10"));
+            assertThat(client.read("shop/db").writtenAt()).isBetween(Instant.parse("2026-01-01T00:00:00Z"),
+                    Instant.now());
 
             assertFails(client, "shop/binary", Cause.NOT_FOUND);
             moto.secretsManager("CreateSecret", Map.of("Name", "shop/binary", "SecretBinary", "AAEC"));
@@ -86,7 +90,7 @@ class AwsClientIT {
 
     private static StoreClient open(MotoServer moto, Auth auth, String id, String secret) {
         return new StoreClients(() -> "", MotoServer.ENVIRONMENT, CaFile::trust, LocalService.PATIENCE,
-                InstantSource.system())
+                new RejectedSignIns(null, InstantSource.system()), InstantSource.system())
                 .open(new StoreConnection(Type.AWS_SECRETS_MANAGER, moto.uri(), null, auth, null, id, null, null,
                         MotoServer.REGION, ""), secret);
     }

@@ -3,6 +3,7 @@ package dev.roster.system.secretstore;
 import static dev.roster.system.secretstore.StoreFailures.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.secrets.StoreConnection;
@@ -13,6 +14,7 @@ import dev.roster.server.config.reference.StoreClient;
 import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.secretstore.RemoteKeyWrapping;
 import dev.roster.server.secretstore.StoreClients;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.settings.CaFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -164,7 +167,7 @@ class VaultClientIT {
     }
 
     @Test
-    void aWrongSecretIdIsTriedOnceARound() throws IOException {
+    void aWrongSecretIdIsTriedAgainAfterAMinute() throws IOException {
         VaultServer.AppRole role = vault.appRole(policy("wrong"), Map.of());
         long before = vault.requests("update", LOGIN);
         try (StoreClient client = open(Auth.APPROLE, role.roleId(), "not-yet-valid")) {
@@ -174,8 +177,98 @@ class VaultClientIT {
             assertThat(vault.requests("update", LOGIN)).isEqualTo(before + 1);
 
             vault.post("auth/approle/role/wrong/custom-secret-id", Map.of("secret_id", "not-yet-valid"));
-            now = now.plusSeconds(30);
+            now = now.plusSeconds(60);
             assertThat(client.read("shop/db").fields()).isEqualTo(ACCOUNT);
+        }
+    }
+
+    @Test
+    void aDeniedPathLeavesNoTokensBehindIfTheRoleLacksTheDefaultPolicy() throws IOException {
+        VaultServer.AppRole role = vault.appRole(policy("bare"), Map.of("token_no_default_policy", true));
+        long before = vault.requests("update", LOGIN);
+        try (StoreClient client = open(Auth.APPROLE, role.roleId(), role.secretId())) {
+            for (int poll = 0; poll < 10; poll++) {
+                assertFails(client, "bank/db", Cause.DENIED);
+                now = now.plusSeconds(30);
+            }
+            assertThat(vault.requests("update", LOGIN)).isBetween(before + 1, before + 2);
+
+            vault.post("sys/leases/revoke-prefix/auth/approle", Map.of("sync", true));
+            vault.readPolicy("bare", "secret/data/*");
+            assertThat(client.read("bank/db").fields()).isEqualTo(ACCOUNT);
+        }
+    }
+
+    @Test
+    void transitDoesNotLockItsRoleAndUsesANewSecretIdAtOnce() {
+        VaultServer.AppRole role = vault.appRole("roster", Map.of());
+        AtomicReference<String> file = new AtomicReference<>("expired");
+        try (RemoteKeyWrapping keys = clients().transit(new StoreConnection(null, vault.uri(), null, Auth.APPROLE,
+                "approle", role.roleId(), null, "transit", null, null), "roster", file::get)) {
+            for (int round = 0; round < 100; round++) {
+                assertThatThrownBy(keys::current).hasMessageContaining("rejects the sign-in");
+                now = now.plusSeconds(5);
+                keys.maintain();
+            }
+
+            file.set(role.secretId());
+            keys.maintain();
+            assertThat(keys.current()).startsWith("transit:roster:v");
+        }
+    }
+
+    @Test
+    void findsOutWhenATokenExpires() {
+        now = Instant.now();
+        policy("ends");
+        Map<Map<String, ?>, Duration> lifetimes = Map.of(Map.of(), Duration.ofDays(32),
+                Map.of("ttl", "1h", "explicit_max_ttl", "5h"), Duration.ofHours(5),
+                Map.of("period", "1h", "explicit_max_ttl", "6h"), Duration.ofHours(6),
+                Map.of("ttl", "2h", "renewable", false), Duration.ofHours(2),
+                Map.of("ttl", "3h", "type", "batch"), Duration.ofHours(3));
+        lifetimes.forEach((options, lifetime) -> {
+            String token = vault.token("ends", options);
+            // In its first second, even the longest lease is not cut short.
+            await().atMost(LocalService.PATIENCE).untilAsserted(() -> {
+                try (StoreClient client = withToken(token)) {
+                    assertThat(client.credentialExpiry()).as("%s", options).hasValueSatisfying(
+                            end -> assertThat(end).isCloseTo(now.plus(lifetime), within(Duration.ofMinutes(10))));
+                }
+            });
+        });
+        for (String token : List.of(vault.rootToken(), vault.token("ends", Map.of("period", "1h")))) {
+            try (StoreClient client = withToken(token)) {
+                assertThat(client.credentialExpiry()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void findsOutWhenASecretIdExpiresIfItsPolicyAllowsTheLookup() {
+        VaultServer.AppRole role = vault.appRole(policy("lookup"), Map.of("secret_id_ttl", "48h"));
+        try (StoreClient client = open(Auth.APPROLE, role.roleId(), role.secretId())) {
+            assertThat(client.credentialExpiry()).isEmpty();
+
+            vault.post("sys/policies/acl/lookup", Map.of("policy", """
+                    path "auth/approle/role/lookup/secret-id/lookup" { capabilities = ["update"] }"""));
+            now = now.plus(Duration.ofHours(1));
+
+            assertThat(client.credentialExpiry().orElseThrow()).isCloseTo(Instant.now().plus(Duration.ofHours(48)),
+                    within(Duration.ofMinutes(10)));
+        }
+    }
+
+    @Test
+    void reportsTheEndOfTheLastTokenWhenItsSecretIdIsRejected() {
+        VaultServer.AppRole role = vault.appRole(policy("last"),
+                Map.of("secret_id_num_uses", 1, "token_ttl", "1h", "token_type", "batch"));
+        Instant signedIn = now;
+        try (StoreClient client = open(Auth.APPROLE, role.roleId(), role.secretId())) {
+            client.read("shop/db");
+            now = now.plus(Duration.ofMinutes(31));
+
+            assertThat(client.read("shop/db").fields()).isEqualTo(ACCOUNT);
+            assertThat(client.credentialExpiry()).contains(signedIn.plus(Duration.ofHours(1)));
         }
     }
 
@@ -274,6 +367,7 @@ class VaultClientIT {
     }
 
     private StoreClients clients() {
-        return new StoreClients(() -> "", Map.of(), CaFile::trust, StoreClients.TIMEOUT, () -> now);
+        return new StoreClients(() -> "", Map.of(), CaFile::trust, StoreClients.TIMEOUT,
+                new RejectedSignIns(null, () -> now), () -> now);
     }
 }

@@ -40,6 +40,18 @@ class ReferenceCommandsTest extends CommandTest {
     }
 
     @Test
+    void listsTheStoresAndFailsBeforeACredentialExpires() {
+        become(admin());
+        assertThat(roster(0, "secrets stores")).contains("vault", "CREDENTIAL EXPIRES");
+
+        vault.tokenTtl = 3600;
+        admin().publish("orders", "yaml", TEXT);
+        refreshUntil("/secret-stores", "credentialExpiresAt");
+
+        assertThat(roster(1, "secrets stores")).containsPattern("vault +1 +20\\d\\d-");
+    }
+
+    @Test
     void aPlainFileKeepsItsReferencesThroughARotation() throws IOException {
         String text = TEXT + "key: \"{secret}hunter2\"\n";
         write("orders.yaml", text);

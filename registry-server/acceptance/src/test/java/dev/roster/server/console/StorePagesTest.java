@@ -46,6 +46,17 @@ class StorePagesTest extends ConsoleTest {
     }
 
     @Test
+    void warnsOfACredentialThatExpires() {
+        vault.tokenTtl = 3600;
+        bind();
+        publish("orders", "password: '" + REFERENCE + "'");
+
+        refreshUntil("/stores", "Credential valid until");
+
+        assertThat(text("/stores", "#stores .warning")).startsWith("Credential valid until");
+    }
+
+    @Test
     void showsTheReferenceItsRotationAndItsFailure() {
         bind();
         publish("orders", "password: '" + REFERENCE + "'\nother: '{vault}:/shop//db#password'");

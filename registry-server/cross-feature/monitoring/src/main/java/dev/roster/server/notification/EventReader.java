@@ -1,6 +1,7 @@
 package dev.roster.server.notification;
 
 import dev.roster.server.config.GrayMark;
+import dev.roster.server.config.reference.CredentialExpiry;
 import dev.roster.server.config.reference.StoreState;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.start.FailedStart;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class EventReader {
     private static final List<KeyRange> RANGES = Stream
             .concat(Stream.of(CanaryState.ALL, Regression.ALL, FailedStart.ALL, GrayMark.all(), ReferenceValues.ALL,
-                    StoreState.ALL),
+                    StoreState.ALL, CredentialExpiry.ALL),
                     ConfigEvents.ranges().stream())
             .toList();
     private static final Logger log = LoggerFactory.getLogger(EventReader.class);

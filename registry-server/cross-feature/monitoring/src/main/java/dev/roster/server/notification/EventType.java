@@ -42,7 +42,9 @@ public enum EventType {
     /** Secrets cannot be refreshed from their store, for a new reason. */
     SECRET_FAILING("secret.failing"),
     /** All secrets of a store are current again. */
-    SECRET_RECOVERED("secret.recovered");
+    SECRET_RECOVERED("secret.recovered"),
+    /** The credential of a secret store expires within a week. Sent again on its last day. */
+    SECRET_CREDENTIAL_EXPIRING("secret.credential_expiring");
 
     private final String label;
 

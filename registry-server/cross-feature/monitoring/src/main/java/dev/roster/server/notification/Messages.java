@@ -67,6 +67,7 @@ final class Messages {
             case STORE_FILLING, STORE_FULL -> "warnings about space: ";
             case SECRET_ROTATED -> "items with rotated secrets: ";
             case SECRET_FAILING -> "failures of secret stores: ";
+            case SECRET_CREDENTIAL_EXPIRING -> "expiring credentials of secret stores: ";
             case SECRET_RECOVERED -> "secret stores that work again: ";
         } + count.getValue()).collect(Collectors.joining(", ", events.size() + " events (", ")."));
     }

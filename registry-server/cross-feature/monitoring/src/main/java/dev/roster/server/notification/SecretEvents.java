@@ -1,11 +1,13 @@
 package dev.roster.server.notification;
 
+import dev.roster.server.config.reference.CredentialExpiry;
 import dev.roster.server.config.reference.StoreState;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyValue;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
@@ -19,6 +21,11 @@ final class SecretEvents {
     static Optional<Event> decode(long revision, KeyEvent event) {
         KeyValue current = event.current();
         KeyValue previous = event.previous();
+        if (current != null && CredentialExpiry.ALL.contains(event.key())) {
+            return Optional.of(CredentialExpiry.read(current))
+                    .filter(expiry -> expiry.warnsAfter(previous == null ? null : CredentialExpiry.read(previous)))
+                    .map(expiry -> expiring(revision, expiry));
+        }
         if (current == null || !StoreState.ALL.contains(event.key())) {
             return ReferenceValues.rotation(event).map(values -> rotated(revision, values));
         }
@@ -35,6 +42,15 @@ final class SecretEvents {
                                         + failure.message(),
                                 "secret-stores", Map.of("store", state.store(), "cause",
                                         failure.cause().name().toLowerCase(Locale.ROOT))));
+    }
+
+    private static Event expiring(long revision, CredentialExpiry expiry) {
+        String at = expiry.at().truncatedTo(ChronoUnit.SECONDS).toString();
+        return new Event(EventType.SECRET_CREDENTIAL_EXPIRING, expiry.namespace(), expiry.store(), revision,
+                expiry.notedAt(),
+                "The credential of the secret store " + expiry.store() + " in " + expiry.namespace() + " expires at "
+                        + at + ". Set a new one, or applications will get no more rotations.",
+                "secret-stores", Map.of("store", expiry.store(), "expiresAt", at));
     }
 
     private static Event rotated(long revision, ReferenceValues values) {

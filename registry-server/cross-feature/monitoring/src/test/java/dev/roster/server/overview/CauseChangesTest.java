@@ -54,7 +54,7 @@ class CauseChangesTest {
 
     private final LocalStore local = new LocalStore();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final MemorySecretStore remote = new MemorySecretStore();
+    private final MemorySecretStore remote = new MemorySecretStore(local);
     private final SecretVault vault = Vaults.open(local).with(remote.clients);
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters, vault);
     private final RequestHistory requests = new RequestHistory(new NoPeers(), _ -> true, local.clock);

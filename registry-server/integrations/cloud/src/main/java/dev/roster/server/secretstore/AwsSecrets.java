@@ -22,7 +22,7 @@ final class AwsSecrets implements StoreClient {
         String text = session.http().text(secret, "SecretString");
         Map<String, String> fields = StoreHttp.fields(StoreHttp.parse(text));
         fields.put("", text);
-        return new Secret(fields, null);
+        return new Secret(fields, null, StoreHttp.time(secret.path("CreatedDate")).orElse(null));
     }
 
     @Override

@@ -21,6 +21,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * Signed calls in the JSON protocol of AWS. Thread-safe.
  *
+ * <p>The SDK signs them and provides the credentials. Its service clients are not used for these three operations: they
+ * put no limit on the size of a response, and their errors would still have to be classified and cleared of secrets.
+ *
  * @param service its name in signatures and host names
  */
 record AwsSession(StoreHttp http, String service, String region, S3Credentials.Source credentials,
@@ -59,9 +62,12 @@ record AwsSession(StoreHttp http, String service, String region, S3Credentials.S
             throw http.failure(Cause.UNAUTHENTICATED, "was not called: " + e.getMessage());
         }
         String json = StoreHttp.json(body);
-        Response response = http.send(http.uri(""), sign(target, json, given), json);
+        Response response = http.send(http.uri(""), sign(target, json, given), json, true);
         if (response.isOk()) {
             return response.json();
+        }
+        if (response.isThrottled()) {
+            throw http.throttled();
         }
         JsonNode error = response.json();
         String type = error.path("__type").asString("");
@@ -84,7 +90,6 @@ record AwsSession(StoreHttp http, String service, String region, S3Credentials.S
             case "UnrecognizedClient", "InvalidClientTokenId", "InvalidSignature", "SignatureDoesNotMatch",
                     "IncompleteSignature", "ExpiredToken", "RequestExpired" ->
                 Cause.UNAUTHENTICATED;
-            case "Throttling" -> Cause.UNREACHABLE;
             default -> response.cause();
         };
     }

@@ -7,6 +7,7 @@ import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.backup.s3.S3Credentials;
 import dev.roster.server.config.reference.StoreClient;
+import dev.roster.server.security.RejectedSignIns;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class StoreClients implements StoreClient.Factory {
     private final Map<String, String> environment;
     private final Function<String, SSLContext> trust;
     private final Duration timeout;
+    private final RejectedSignIns rejections;
     private final InstantSource clock;
 
     /**
@@ -34,19 +36,22 @@ public final class StoreClients implements StoreClient.Factory {
      * @param trust returns a context that trusts only the given PEM certificates
      */
     public StoreClients(Supplier<String> kubernetesToken, Map<String, String> environment,
-            Function<String, SSLContext> trust, Duration timeout, InstantSource clock) {
+            Function<String, SSLContext> trust, Duration timeout, RejectedSignIns rejections, InstantSource clock) {
         this.kubernetesToken = kubernetesToken;
         this.environment = environment;
         this.trust = trust;
         this.timeout = timeout;
+        this.rejections = rejections;
         this.clock = clock;
     }
 
     @Override
     public StoreClient open(StoreConnection connection, String credential) {
-        return connection.type() == StoreConnection.Type.AWS_SECRETS_MANAGER
-                ? new AwsSecrets(aws("AWS Secrets Manager", "secretsmanager", connection, credential))
-                : new VaultSecrets(vault(connection, credential::strip), connection);
+        if (connection.type() == Type.AWS_SECRETS_MANAGER) {
+            return new AwsSecrets(aws("AWS Secrets Manager", "secretsmanager", connection, credential));
+        }
+        VaultSession session = vault(connection, credential::strip);
+        return new VaultSecrets(session, connection, new VaultExpiry(session, connection, credential.strip(), clock));
     }
 
     /**
@@ -73,7 +78,7 @@ public final class StoreClients implements StoreClient.Factory {
             } catch (IllegalArgumentException e) {
                 throw http.failure(Cause.UNAUTHENTICATED, "was not called: " + e.getMessage());
             }
-        }, clock);
+        }, rejections, clock);
     }
 
     private AwsSession aws(String name, String service, StoreConnection connection, String credential) {

@@ -15,12 +15,16 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
@@ -38,6 +42,8 @@ final class StoreHttp implements AutoCloseable {
     /** Limit (Configuration): Size of a secret store's response. */
     static final int MAX_RESPONSE_BYTES = 1024 * 1024;
 
+    private static final int ATTEMPTS = 3;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final int MAX_REASON = 300;
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
@@ -51,6 +57,11 @@ final class StoreHttp implements AutoCloseable {
     record Response(int status, JsonNode json) {
         boolean isOk() {
             return status == 200;
+        }
+
+        /** AWS reports its rate limit with status 400. */
+        boolean isThrottled() {
+            return status == 429 || (!isOk() && json.path("__type").asString("").contains("Throttling"));
         }
 
         /** Returns what an error status means if the body adds nothing. */
@@ -106,8 +117,13 @@ final class StoreHttp implements AutoCloseable {
                 .collect(Collectors.joining("/", address + "/", "")));
     }
 
-    /** @param body null for a GET */
-    Response send(URI uri, Map<String, String> headers, @Nullable String body) {
+    /**
+     * Sends a request, and repeats it twice within the timeout if its failure may pass.
+     *
+     * @param body null for a GET
+     * @param repeatable false if it must not take effect twice; it is then repeated only if the store has turned it away
+     */
+    Response send(URI uri, Map<String, String> headers, @Nullable String body, boolean repeatable) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri);
         headers.forEach((name, value) -> {
             // The JDK's own exception would quote the value.
@@ -119,26 +135,55 @@ final class StoreHttp implements AutoCloseable {
         if (body != null) {
             request.POST(BodyPublishers.ofString(body));
         }
-        HttpResponse<String> response = await(client.sendAsync(request.build(),
-                BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), MAX_RESPONSE_BYTES)));
-        if (response.statusCode() / 100 == 3) {
-            throw failure(Cause.UNREACHABLE,
-                    "responded with a redirect, which Roster does not follow; use the address of the active server");
+        long deadline = System.nanoTime() + timeout.toNanos();
+        for (int attempt = 1;; attempt++) {
+            try {
+                Response response = exchange(request.build(), deadline);
+                boolean mayPass = response.status() == 412 || response.isThrottled()
+                        || (repeatable && response.status() >= 500);
+                if (!mayPass || !pauseAfter(attempt, deadline)) {
+                    return response;
+                }
+            } catch (ExecutionException e) {
+                StoreReadException failure = explain(e);
+                if (!repeatable || failure.kind() != Cause.UNREACHABLE || !pauseAfter(attempt, deadline)) {
+                    throw failure;
+                }
+            }
         }
-        return new Response(response.statusCode(), parse(response.body()));
     }
 
-    private HttpResponse<String> await(CompletableFuture<HttpResponse<String>> pending) {
+    private Response exchange(HttpRequest request, long deadline) throws ExecutionException {
+        CompletableFuture<HttpResponse<String>> pending = client.sendAsync(request,
+                BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), MAX_RESPONSE_BYTES));
         try {
-            return pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            HttpResponse<String> response = pending.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            if (response.statusCode() / 100 == 3) {
+                throw failure(Cause.UNREACHABLE,
+                        "responded with a redirect, which Roster does not follow; use the address of the active server");
+            }
+            return new Response(response.statusCode(), parse(response.body()));
         } catch (TimeoutException e) {
             throw timedOut();
-        } catch (ExecutionException e) {
-            throw explain(e);
         } catch (InterruptedException e) {
             throw interrupted();
         } finally {
             pending.cancel(true);
+        }
+    }
+
+    /** Returns false at once if there is to be no further attempt, which would need some time of its own. */
+    private boolean pauseAfter(int attempt, long deadline) {
+        long least = FIRST_PAUSE.toNanos() * attempt * attempt;
+        long pause = ThreadLocalRandom.current().nextLong(least, 2 * least);
+        if (attempt == ATTEMPTS || deadline - System.nanoTime() < pause + timeout.toNanos() / 4) {
+            return false;
+        }
+        try {
+            Thread.sleep(Duration.ofNanos(pause));
+            return true;
+        } catch (InterruptedException e) {
+            throw interrupted();
         }
     }
 
@@ -182,6 +227,21 @@ final class StoreHttp implements AutoCloseable {
 
     StoreReadException failure(Cause cause, String predicate) {
         return new StoreReadException(cause, service + " at " + address + " " + predicate);
+    }
+
+    StoreReadException throttled() {
+        return StoreReadException.throttled(service + " at " + address + " limits the rate of Roster's requests");
+    }
+
+    /** Parses a time as Vault or AWS writes it: in RFC 3339, or in seconds since 1970. */
+    static Optional<Instant> time(JsonNode field) {
+        try {
+            return Optional.of(field.isNumber()
+                    ? Instant.ofEpochMilli(Math.round(field.asDouble(0) * 1000))
+                    : Instant.parse(field.asString("")));
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 
     /** Returns a string that a successful response must have. */

@@ -5,17 +5,21 @@ import dev.roster.api.secrets.StoreConnection.Type;
 import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.config.reference.StoreClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** Reads version 2 of Vault's key-value engine, or the static roles of its database engine. */
 final class VaultSecrets implements StoreClient {
     private final VaultSession session;
     private final StoreConnection connection;
+    private final VaultExpiry expiry;
 
-    VaultSecrets(VaultSession session, StoreConnection connection) {
+    VaultSecrets(VaultSession session, StoreConnection connection, VaultExpiry expiry) {
         this.session = session;
         this.connection = connection;
+        this.expiry = expiry;
     }
 
     @Override
@@ -24,12 +28,14 @@ final class VaultSecrets implements StoreClient {
     }
 
     private Secret keyValue(String path) {
-        JsonNode fields = session.call(connection.mount() + "/data/" + path, null).path("data");
+        JsonNode secret = session.call(connection.mount() + "/data/" + path, null);
+        JsonNode fields = secret.path("data");
         if (!fields.isObject()) {
             throw session.http().failure(Cause.INVALID,
                     "responded without a secret; check that " + connection.mount() + " is a KV engine of version 2");
         }
-        return new Secret(StoreHttp.fields(fields), null);
+        return new Secret(StoreHttp.fields(fields), null,
+                StoreHttp.time(secret.path("metadata").path("created_time")).orElse(null));
     }
 
     /** Leaves out the other fields: {@code ttl} would look like a rotation at every poll. */
@@ -37,12 +43,18 @@ final class VaultSecrets implements StoreClient {
         JsonNode data = session.call(connection.mount() + "/static-creds/" + role, null);
         int ttl = data.path("ttl").asInt(-1);
         return new Secret(Map.of("username", session.http().text(data, "username"), "password",
-                session.http().text(data, "password")), ttl < 0 ? null : Duration.ofSeconds(ttl));
+                session.http().text(data, "password")), ttl < 0 ? null : Duration.ofSeconds(ttl),
+                StoreHttp.time(data.path("last_vault_rotation")).orElse(null));
     }
 
     @Override
     public void keepSignedIn() {
         session.keepSignedIn();
+    }
+
+    @Override
+    public Optional<Instant> credentialExpiry() {
+        return expiry.get();
     }
 
     @Override

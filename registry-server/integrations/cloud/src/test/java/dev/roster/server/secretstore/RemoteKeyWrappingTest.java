@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RemoteKeyWrappingTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -71,13 +71,13 @@ class RemoteKeyWrappingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {400, 503})
-    void aFailureIsRepeatedWithoutACallUntilTheNextMaintenance(int status) {
+    @CsvSource({"400, 1", "503, 3"})
+    void aFailureIsRepeatedWithoutACallUntilTheNextMaintenance(int status, int attempts) {
         store.respond(status, "{}");
         for (int i = 0; i < 10; i++) {
             assertThatThrownBy(() -> keys.unwrap(STORED, CONTEXT)).isInstanceOf(MasterKeyUnavailableException.class);
         }
-        assertThat(store.requests).hasSize(1);
+        assertThat(store.requests).hasSize(attempts);
 
         store.respond(200, DECRYPTED);
         keys.maintain();

@@ -7,6 +7,7 @@ import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreConnection.Auth;
 import dev.roster.api.secrets.StoreConnection.Type;
 import dev.roster.server.fixture.MovableClock;
+import dev.roster.server.security.RejectedSignIns;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +55,7 @@ final class ScriptedStore implements AutoCloseable {
     StoreClients clients(Duration timeout) {
         return new StoreClients(() -> "",
                 Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key", "AWS_SESSION_TOKEN", TOKEN),
-                _ -> null, timeout, clock);
+                _ -> null, timeout, new RejectedSignIns(null, clock), clock);
     }
 
     StoreConnection connection(Type type) {

@@ -9,6 +9,7 @@ import dev.roster.server.config.reference.StoreClient;
 import dev.roster.server.config.reference.StoreReadException;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -45,15 +46,39 @@ class StoreClientsTest {
         assertFails(type, cause);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            VAULT_KV            | 412 | {"errors":["required index state not present"]}
+            VAULT_KV            | 429 | {}
+            VAULT_KV            | 502 | <html>
+            AWS_SECRETS_MANAGER | 400 | {"__type":"ThrottlingException"}
+            AWS_SECRETS_MANAGER | 500 | {"__type":"InternalServiceError"}
+            AWS_SECRETS_MANAGER | 0   | a closed connection
+            """)
+    void retriesAPassingFailureTwice(Type type, int status, String body) {
+        store.respond(exchange -> {
+            if (store.requests.size() > 2) {
+                ScriptedStore.send(exchange, 200, """
+                        {"SecretString":"{\\"a\\":\\"b\\"}","data":{"data":{"a":"b"}}}""");
+            } else if (status > 0) {
+                ScriptedStore.send(exchange, status, body);
+            }
+            exchange.close();
+        });
+
+        assertThat(read(type, ScriptedStore.TOKEN).fields()).containsEntry("a", "b");
+    }
+
     @Test
     void aStaticRoleHasOnlyItsAccount() {
         store.respond(exchange -> ScriptedStore.send(exchange, 200, """
-                {"data":{"username":"%s","password":"sesame","ttl":7,"rotation_period":60}}"""
+                {"data":{"username":"%s","password":"sesame","ttl":7,"rotation_period":60,
+                 "last_vault_rotation":"2027-01-02T05:04:05.123456789+02:00"}}"""
                 .formatted(exchange.getRequestHeaders().getFirst("X-Vault-Namespace"))));
 
         assertThat(read(Type.VAULT_DATABASE, ScriptedStore.TOKEN))
                 .isEqualTo(new StoreClient.Secret(Map.of("username", "team", "password", "sesame"),
-                        Duration.ofSeconds(7)));
+                        Duration.ofSeconds(7), Instant.parse("2027-01-02T03:04:05.123456789Z")));
         assertThat(store.requests).containsExactly("/v1/mount/static-creds/db ");
     }
 

@@ -8,6 +8,7 @@ import dev.roster.server.security.Directory;
 import dev.roster.server.security.ExternalIdentity.Origin;
 import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.security.PersonNames;
+import dev.roster.server.security.RejectedSignIns;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.ldap.AuthenticationException;
+import org.springframework.ldap.InvalidAttributeValueException;
 import org.springframework.ldap.NamingException;
 import org.springframework.ldap.OperationNotSupportedException;
 import org.springframework.ldap.UncategorizedLdapException;
@@ -51,6 +53,7 @@ public final class LdapDirectory implements Directory {
     private final LdapContextSource source = new LdapContextSource();
     private final String accountAttribute;
     private final String nameAttribute;
+    private final RejectedSignIns rejections;
     private final InstantSource clock;
     private final Timer answered;
     private final Timer failed;
@@ -60,18 +63,20 @@ public final class LdapDirectory implements Directory {
      *
      * @param tls the trust settings, null for the JDK's
      */
-    public LdapDirectory(DirectorySettings settings, @Nullable SSLSocketFactory tls, InstantSource clock,
+    public LdapDirectory(DirectorySettings settings, @Nullable SSLSocketFactory tls, RejectedSignIns rejections,
+            InstantSource clock,
             MeterRegistry meters) {
-        this(settings, tls, CONNECT_TIMEOUT, READ_TIMEOUT, clock, meters);
+        this(settings, tls, CONNECT_TIMEOUT, READ_TIMEOUT, rejections, clock, meters);
     }
 
     LdapDirectory(DirectorySettings settings, @Nullable SSLSocketFactory tls, Duration connectTimeout,
-            Duration readTimeout, InstantSource clock, MeterRegistry meters) {
+            Duration readTimeout, RejectedSignIns rejections, InstantSource clock, MeterRegistry meters) {
         this.settings = settings;
         this.layout = DirectoryLayout.of(settings);
         this.groups = new DirectoryGroups(settings, layout, clock);
         this.accountAttribute = settings.isActiveDirectory() ? "sAMAccountName" : "uid";
         this.nameAttribute = Objects.requireNonNullElse(settings.nameAttribute(), accountAttribute);
+        this.rejections = rejections;
         this.clock = clock;
         this.answered = timer(meters, "answered");
         this.failed = timer(meters, "away");
@@ -136,7 +141,7 @@ public final class LdapDirectory implements Directory {
         LoginName login = LoginName.of(origin == null ? name : Objects.requireNonNullElse(origin.login(), name),
                 settings.domain());
         return call(() -> {
-            try (DirectoryConnection connection = new DirectoryConnection(source.getReadOnlyContext())) {
+            try (DirectoryConnection connection = connectAsReader()) {
                 Optional<Entry> found = findAgain(name, login, origin == null ? null : EntryId.of(origin).orElse(null),
                         connection);
                 if (found.isEmpty()) {
@@ -212,13 +217,36 @@ public final class LdapDirectory implements Directory {
             }
             asUser.close();
         }
-        return new DirectoryConnection(source.getReadOnlyContext());
+        return connectAsReader();
     }
 
+    /** Every sign-in binds as the reader, so an outdated password would soon lock that account. */
+    private DirectoryConnection connectAsReader() {
+        DirectorySettings.Reader reader = settings.reader();
+        if (reader == null) {
+            return new DirectoryConnection(source.getReadOnlyContext());
+        }
+        String account = "ldap " + reader.dn();
+        Optional<String> pause = rejections.findPause(account, reader.password());
+        if (pause.isPresent()) {
+            throw new UncategorizedLdapException(pause.get());
+        }
+        try {
+            DirectoryConnection connection = new DirectoryConnection(source.getReadOnlyContext());
+            rejections.noteSuccess(account);
+            return connection;
+        } catch (AuthenticationException | InvalidAttributeValueException e) {
+            rejections.noteRejection(account, reader.password(),
+                    "it rejects roster.security.ldap.reader-dn or reader-password");
+            throw e;
+        }
+    }
+
+    /** Returns null for the result codes 49, 53 and 19. Some directories report a locked account with the last. */
     private @Nullable DirectoryConnection bind(String principal, String password) {
         try {
             return new DirectoryConnection(source.getContext(principal, password));
-        } catch (AuthenticationException | OperationNotSupportedException e) {
+        } catch (AuthenticationException | OperationNotSupportedException | InvalidAttributeValueException e) {
             log.debug("The directory {} rejects {}: {}", settings.name(), principal, e.getMessage());
             return null;
         }

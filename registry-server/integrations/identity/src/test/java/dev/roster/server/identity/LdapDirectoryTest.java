@@ -10,11 +10,13 @@ import dev.roster.server.ReadsOutput;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.ExternalIdentity;
 import dev.roster.server.security.ExternalIdentity.Person;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.security.UserName;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -124,7 +126,7 @@ class LdapDirectoryTest {
         LdapDirectory directory;
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             directory = new LdapDirectory(setup.set("urls", "ldap://127.0.0.1:" + silent.getLocalPort()).settings(),
-                    null, setup.clock, new SimpleMeterRegistry());
+                    null, new RejectedSignIns(null, setup.clock), setup.clock, new SimpleMeterRegistry());
 
             assertThatExceptionOfType(ProviderAwayException.class).isThrownBy(() -> directory.find("eve", PASSWORD));
             assertThat(output).containsPattern("timed out, timeout used: ?[23]000 ?ms");
@@ -139,6 +141,32 @@ class LdapDirectoryTest {
         LdapDirectory directory = setup.set("reader-password", "old").build();
 
         assertThatExceptionOfType(ProviderAwayException.class).isThrownBy(() -> directory.find("eve", PASSWORD));
+    }
+
+    @Test
+    void aLockedAccountIsRejectedAndIsNoOutage() throws LDAPException {
+        try (TestDirectory own = new TestDirectory(null)) {
+            own.locked.add("uid=eve,ou=people," + BASE);
+
+            assertThat(setup.set("urls", "ldap://127.0.0.1:" + own.port()).build().find("eve", PASSWORD)).isEmpty();
+        }
+    }
+
+    @Test
+    void aRejectedReaderPasswordIsNotRepeatedUntilLockout() throws LDAPException {
+        try (TestDirectory own = new TestDirectory(null)) {
+            LdapDirectory directory = setup.set("urls", "ldap://127.0.0.1:" + own.port()).set("reader-password", "old")
+                    .build();
+
+            for (int minute = 0; minute < 30; minute++) {
+                assertThatExceptionOfType(ProviderAwayException.class)
+                        .isThrownBy(() -> directory.find("eve", PASSWORD));
+                assertThatExceptionOfType(ProviderAwayException.class).isThrownBy(() -> directory.lookUp("eve", null));
+                setup.clock.advance(Duration.ofMinutes(1));
+            }
+
+            assertThat(own.binds).containsExactly("cn=reader", "cn=reader");
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.roster.server.identity;
 import dev.roster.server.fixture.MovableClock;
 import dev.roster.server.identity.DirectorySettings.Reader;
 import dev.roster.server.identity.DirectorySettings.Search;
+import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.security.UserName;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -41,7 +42,8 @@ final class LdapSetup {
 
     /** The timeouts are long, so that a busy machine does not pass for an unavailable directory. */
     LdapDirectory build(@Nullable SSLSocketFactory tls) {
-        return new LdapDirectory(settings(), tls, Duration.ofMinutes(1), Duration.ofMinutes(1), clock,
+        return new LdapDirectory(settings(), tls, Duration.ofMinutes(1), Duration.ofMinutes(1),
+                new RejectedSignIns(null, clock), clock,
                 new SimpleMeterRegistry());
     }
 

@@ -16,6 +16,9 @@ import com.unboundid.ldif.LDIFException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,12 @@ final class TestDirectory implements AutoCloseable {
     static final String PASSWORD = "correct horse battery";
     static final String BASE = "dc=example,dc=org";
     static final int SIZE_LIMIT = 50;
+
+    /** The names of all binds. */
+    final List<String> binds = new CopyOnWriteArrayList<>();
+
+    /** Names whose binds get code 19, as a locked account does in 389 Directory Server. */
+    final Set<String> locked = ConcurrentHashMap.newKeySet();
 
     private final InMemoryDirectoryServer server;
 
@@ -61,6 +70,10 @@ final class TestDirectory implements AutoCloseable {
         @Override
         public void processSimpleBindRequest(InMemoryInterceptedSimpleBindRequest request) throws LDAPException {
             String name = request.getRequest().getBindDN();
+            binds.add(name);
+            if (locked.contains(name)) {
+                throw new LDAPException(ResultCode.CONSTRAINT_VIOLATION, "Too many failed binds");
+            }
             if (name.isEmpty() || name.contains("=")) {
                 return;
             }

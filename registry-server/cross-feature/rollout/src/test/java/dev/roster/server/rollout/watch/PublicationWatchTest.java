@@ -64,7 +64,7 @@ class PublicationWatchTest {
             {"flags": {"f": {"state": "%s", "variants": {"on": true, "off": false}, "defaultVariant": "%s"}}}""";
 
     private final LocalStore local = new LocalStore();
-    private final MemorySecretStore remote = new MemorySecretStore();
+    private final MemorySecretStore remote = new MemorySecretStore(local);
     private final SecretVault vault = Vaults.open(local).with(remote.clients);
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry(),
             vault);

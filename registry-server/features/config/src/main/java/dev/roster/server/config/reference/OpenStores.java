@@ -20,7 +20,10 @@ import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,16 +49,27 @@ public final class OpenStores implements ReferenceReader.Factory, AutoCloseable 
 
     private final StoreClient.Factory factory;
     private final Executor threads;
+    final SecretVersions versions;
     private final Map<Key, Open> clients = new ConcurrentHashMap<>();
     private final Map<Key, Semaphore> waiting = new ConcurrentHashMap<>();
 
     private record Open(StoreConnection connection, String credentialHash, StoreClient client) {}
 
+    /** Why a store that works has not given the current version of a secret this time. */
+    enum Delay {
+        THROTTLED, OLDER_VERSION
+    }
+
     /** The result of reading a secret: its fields, or why there are none. */
-    record Read(Map<String, String> fields, @Nullable Duration rotatesIn, @Nullable Cause cause, String message) {
+    record Read(Map<String, String> fields, @Nullable Duration rotatesIn, @Nullable Cause cause, String message,
+            @Nullable Delay delay) {
+
+        static Read delayed(Delay delay, @Nullable String message) {
+            return new Read(Map.of(), null, Cause.UNREACHABLE, Objects.requireNonNullElse(message, ""), delay);
+        }
 
         static Read failed(Cause cause, @Nullable String message) {
-            return new Read(Map.of(), null, cause, Objects.requireNonNullElse(message, ""));
+            return new Read(Map.of(), null, cause, Objects.requireNonNullElse(message, ""), null);
         }
 
         /** Returns this result, or a failure if it lacks a reference's field. */
@@ -81,9 +95,10 @@ public final class OpenStores implements ReferenceReader.Factory, AutoCloseable 
     }
 
     /** Takes the threads that wait for a store on behalf of writes, whose own threads hold a share of the CPU. */
-    public OpenStores(StoreClient.Factory factory, Executor threads) {
+    public OpenStores(StoreClient.Factory factory, Executor threads, Store store, InstantSource clock) {
         this.factory = factory;
         this.threads = threads;
+        this.versions = new SecretVersions(store, clock);
     }
 
     /** Rejects settings that no client can work with. */
@@ -95,9 +110,15 @@ public final class OpenStores implements ReferenceReader.Factory, AutoCloseable 
         try {
             StoreClient.Secret secret = client(vault, binding)
                     .read(Objects.requireNonNullElse(binding.connection().prefix(), "") + path);
-            return new Read(secret.fields(), secret.rotatesIn(), null, "");
+            Instant writtenAt = secret.writtenAt();
+            return writtenAt == null || versions.accept(binding, path, writtenAt)
+                    ? new Read(secret.fields(), secret.rotatesIn(), null, "", null)
+                    : Read.delayed(Delay.OLDER_VERSION, "The store returns an older version of " + path
+                            + " than before. One of its replicas is behind, or it was restored");
         } catch (StoreReadException e) {
-            return Read.failed(e.kind(), e.getMessage());
+            return e.isThrottled()
+                    ? Read.delayed(Delay.THROTTLED, e.getMessage())
+                    : Read.failed(e.kind(), e.getMessage());
         } catch (SecretException e) {
             return Read.failed(Cause.NO_MASTER_KEY, e.getMessage());
         } catch (InvalidArgumentException e) {

@@ -79,7 +79,8 @@ public final class SecretStores {
                     (int) own.stream().flatMap(one -> SecretReference.parse(one.reference()).stream())
                             .map(SecretReference::path).distinct().count(),
                     own.stream().flatMap(one -> Optional.ofNullable(one.failure()).stream())
-                            .min(Comparator.comparing(StoreFailure::since)).orElse(null));
+                            .min(Comparator.comparing(StoreFailure::since)).orElse(null),
+                    CredentialExpiry.of(view, binding).orElse(null));
         }).toList();
     }
 
@@ -246,7 +247,9 @@ public final class SecretStores {
             batch.operations
                     .add(new PutKey(ReferenceReader.removedKey(binding.namespace(), binding.name()), Value.EMPTY));
         }
-        Stream.of(binding.key(), binding.refreshKey(), StoreState.of(view, binding.namespace(), binding.name()).key())
+        batch.operations.add(new DeleteKeys(SecretVersions.keys(binding)));
+        Stream.of(binding.key(), binding.refreshKey(), CredentialExpiry.key(binding),
+                StoreState.of(view, binding.namespace(), binding.name()).key())
                 .forEach(key -> batch.operations.add(new DeleteKeys(key)));
         return batch.txn();
     }

@@ -9,6 +9,7 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Revision;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,14 +34,8 @@ import org.slf4j.event.Level;
 /** Polls the secret stores on the leader, each in a thread of its own. Call it from one thread. */
 public final class StorePoller {
 
-    /** After so many failures in a row, the other secrets of a round are taken to fail too. */
-    private static final int MAX_OUTAGES = 3;
-
     private static final Duration REST = Duration.ofSeconds(1);
     private static final Duration RETRY = Duration.ofSeconds(10);
-
-    /** Vault rotates static roles on a timer, some seconds after their TTL has ended. It is polled closely for so long. */
-    private static final Duration OVERDUE = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(StorePoller.class);
 
@@ -113,9 +107,7 @@ public final class StorePoller {
     private final class Schedule {
         private final StoreBinding binding;
         private final Revision settings;
-        private final Map<String, Instant> rotations = new HashMap<>();
-        private final Map<String, Instant> failedAt = new HashMap<>();
-        private Map<String, Set<String>> known = Map.of();
+        private final ReadQueue queue = new ReadQueue(clock);
         private Revision seen = Revision.ZERO;
         private Revision polled = Revision.ZERO;
         private Instant lastRound = Instant.EPOCH;
@@ -137,7 +129,7 @@ public final class StorePoller {
             boolean all = hasPassed(pause, lastRound, now) || (hasPassed(REST, lastRound, now)
                     && view.find(binding.refreshKey()).filter(request -> request.modified().isAfter(polled))
                             .isPresent());
-            if (all || hasPassed(REST, lastStart, now) || isAnyRotating(now)) {
+            if (all || hasPassed(REST, lastStart, now) || queue.isAnyRotating(now)) {
                 running = true;
                 lastStart = now;
                 threads.execute(() -> run(view, all, now));
@@ -152,15 +144,15 @@ public final class StorePoller {
                     pause = binding.pollInterval();
                 }
                 // A new reference cannot wait: its write may have seen a rotation that other items lack, and its TTL is unknown.
-                boolean due = all || isAnyRotating(now)
+                boolean due = all || queue.isAnyDue(now)
                         || !view.isUnchanged(ReferenceValues.keys(binding.namespace()), seen);
                 seen = view.revision();
                 if (due
                         && !AuditContext.outside(() -> poll(view, all, now))) {
                     pause = Duration.ZERO;
                 }
-                if (!known.isEmpty()) {
-                    clients.client(vault, binding).keepSignedIn();
+                if (!queue.isEmpty()) {
+                    maintainCredential();
                 }
             } catch (RuntimeException e) {
                 // Top of the thread: nothing above handles this.
@@ -176,68 +168,40 @@ public final class StorePoller {
         private boolean poll(ReadView view, boolean all, Instant now) {
             StorePoll poll = new StorePoll(store, vault, audit, view, binding, !adopted, now);
             Map<String, Set<String>> uses = poll.uses();
-            Set<String> paths = uses.keySet();
-            // Those that have failed come last, so that they do not keep the others from being read.
-            List<String> due = paths.stream()
-                    .filter(path -> all
-                            || !known.getOrDefault(path, Set.of()).containsAll(uses.getOrDefault(path, Set.of()))
-                            || isRotating(path, now))
-                    .sorted(Comparator.comparing(path -> failedAt.getOrDefault(path, Instant.EPOCH))).toList();
-            known = uses;
-            rotations.keySet().retainAll(paths);
-            failedAt.keySet().retainAll(paths);
-            if (!all && due.isEmpty()) {
+            queue.update(uses, all);
+            if (!all && !queue.isAnyDue(now)) {
                 return true;
             }
-            boolean stored = poll.finish(read(due), clock.instant());
+            boolean stored = poll.finish(queue.readDue(this::read), clock.instant());
             adopted |= stored;
+            if (all) {
+                clients.versions.keepOnly(binding, uses.keySet());
+            }
             return stored;
         }
 
-        private Map<String, Read> read(List<String> paths) {
-            Map<String, Read> results = new HashMap<>();
-            Read last = null;
-            int outages = 0;
-            for (String path : paths) {
-                if (last == null || outages < MAX_OUTAGES) {
-                    reads.increment();
-                    last = clients.read(vault, binding, path);
-                    outages = last.isOutage() ? outages + 1 : 0;
-                    note(path, last);
-                }
-                results.put(path, last);
+        private Read read(String path) {
+            reads.increment();
+            Read read = clients.read(vault, binding, path);
+            if (read.isOutage() && read.delay() == null) {
+                retrySoon();
             }
-            return results;
+            return read;
         }
 
-        private void note(String path, Read read) {
-            Instant now = clock.instant();
-            if (read.isOutage()) {
-                failedAt.put(path, now);
-                retrySoon();
-            } else {
-                failedAt.remove(path);
-            }
-            Duration left = read.rotatesIn();
-            if (left == null) {
-                rotations.remove(path);
-            } else if (left.isPositive() || !rotations.containsKey(path)) {
-                rotations.put(path, now.plus(left));
+        private void maintainCredential() {
+            StoreClient client = clients.client(vault, binding);
+            client.keepSignedIn();
+            try {
+                CredentialExpiry.update(store.view(), binding, client.credentialExpiry().orElse(null), clock.instant())
+                        .ifPresent(txn -> AuditContext.outside(() -> Outcome.await(store.commit(txn))));
+            } catch (StoreReadException _) {
+                // What is known stays, and the next read reports the failure.
             }
         }
 
         private void retrySoon() {
             pause = Collections.min(List.of(pause, RETRY));
-        }
-
-        private boolean isAnyRotating(Instant now) {
-            return rotations.keySet().stream().anyMatch(path -> isRotating(path, now));
-        }
-
-        private boolean isRotating(String path, Instant now) {
-            Instant due = rotations.get(path);
-            // The TTL is rounded to seconds.
-            return due != null && now.isAfter(due.minusSeconds(1)) && now.isBefore(due.plus(OVERDUE));
         }
 
         /** A time in the future comes from a clock that was set back, and is not waited for. */

@@ -66,7 +66,7 @@ final class StoreSettings {
                 aws
                         ? unused("mount", given.mount(), type)
                         : path("mount", given.mount(), type == StoreConnection.Type.VAULT_KV ? "secret" : "database"),
-                region, prefix(text(given.prefix()), aws));
+                region, prefix(text(given.prefix()), region));
     }
 
     private static String address(@Nullable String address) {
@@ -78,12 +78,23 @@ final class StoreSettings {
         return address.replaceAll("/+$", "");
     }
 
-    /** In AWS, a leading slash is part of a name. */
-    private static @Nullable String prefix(@Nullable String prefix, boolean aws) {
-        if (prefix != null
-                && (prefix.endsWith(".") || !isNormal(prefix.substring(aws && prefix.startsWith("/") ? 1 : 0) + "x"))) {
+    /**
+     * In AWS, a leading slash is part of a name, and a secret of another account is named by its ARN.
+     *
+     * @param region null for Vault
+     */
+    private static @Nullable String prefix(@Nullable String prefix, @Nullable String region) {
+        if (prefix == null) {
+            return null;
+        }
+        String path = region == null
+                ? prefix
+                : prefix.replaceFirst("^(arn:aws[a-z-]{0,20}:secretsmanager:" + region + ":\\d{12}:secret:)?/?", "");
+        if (prefix.endsWith(".") || !isNormal(path + "x")) {
             throw new InvalidArgumentException("connection.prefix", prefix,
-                    "the beginning of a path, such as production/");
+                    "the beginning of a path, such as production/" + (region == null
+                            ? ""
+                            : ", or of an ARN, such as arn:aws:secretsmanager:" + region + ":111122223333:secret:"));
         }
         return prefix;
     }

@@ -7,6 +7,8 @@
  * <ul>
  * <li>{@code config/secret-store}: the settings, with the encrypted credential
  * <li>{@code config/secret-store-state}: what fails; written only when that changes
+ * <li>{@code config/secret-store-expiry}: when the credential expires
+ * <li>{@code config/secret-store-versions}, and a path: when the newest known version of that secret was written
  * <li>{@code config/secret-store-refresh}: written to ask for a poll
  * <li>{@code config/secret-store-removed}: the namespace has had this store
  * </ul>

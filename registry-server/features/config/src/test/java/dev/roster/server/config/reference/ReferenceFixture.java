@@ -41,7 +41,7 @@ abstract class ReferenceFixture {
     static final String LOGIN = "user={vault}orders/db#username\npassword={vault}orders/db#password\n";
 
     final LocalStore local = new LocalStore();
-    final MemorySecretStore remote = new MemorySecretStore();
+    final MemorySecretStore remote = new MemorySecretStore(local);
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final LocalKeyWrapping wrapping = new LocalKeyWrapping(() -> List.of(new MasterKey(new byte[32])), () -> {},
             new SecureRandom());
@@ -79,6 +79,13 @@ abstract class ReferenceFixture {
 
     void rotate(int generation) {
         remote.secrets.put("orders/db", Map.of("username", "u" + generation, "password", "password-" + generation));
+    }
+
+    void pollEachSecond(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            local.pass(Duration.ofSeconds(1));
+            poller.round();
+        }
     }
 
     void poll() {

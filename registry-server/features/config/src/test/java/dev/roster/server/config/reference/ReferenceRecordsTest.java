@@ -99,6 +99,22 @@ class ReferenceRecordsTest extends ReferenceFixture {
     }
 
     @Test
+    void expiry() {
+        CredentialExpiry expiry = new CredentialExpiry(HERE, "vault", 2, TIME, Instant.EPOCH);
+
+        assertThat(CredentialExpiry.read(stored("config/secret-store-expiry/default/vault", expiry.toValue(),
+                "AQTKpMOzDQAAAA=="))).isEqualTo(expiry);
+    }
+
+    @Test
+    void newestVersion() {
+        SecretVersions.Newest newest = new SecretVersions.Newest("s", TIME, Instant.EPOCH, TIME);
+
+        assertThat(SecretVersions.Newest.read(stored("config/secret-store-versions/default/vault/db", newest.toValue(),
+                "AQFzyqTDsw0AAAAByqTDsw0A"))).isEqualTo(newest);
+    }
+
+    @Test
     void encryptedParts() {
         publish("a={vault}orders/db#username");
         ReadView view = local.store.view();

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -31,6 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class StorePollerTest extends ReferenceFixture {
@@ -198,6 +200,57 @@ class StorePollerTest extends ReferenceFixture {
     }
 
     @Test
+    void aStaticRoleIsReadEveryFiveSecondsWhileItsRotationIsLate() {
+        remote.rotatesIn = () -> Duration.ZERO;
+        publish(LOGIN);
+        poll();
+        poll();
+        remote.reads.clear();
+
+        pollEachSecond(10);
+        rotate(2);
+        pollEachSecond(5);
+
+        assertThat(delivered()).isEqualTo(login(2));
+        assertThat(remote.reads).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 10", "3, 20", "7, 60"})
+    void underARateLimitEverySecretGetsItsTurn(int reads, int seconds) {
+        for (int i = 0; i < 20; i++) {
+            remote.secrets.put("orders/" + i, Map.of("v", "old"));
+            publish(ADMIN, item("orders-" + i), DocumentFormat.PROPERTIES, "a={vault}orders/" + i + "#v");
+        }
+        Map<Long, Integer> used = new HashMap<>();
+        remote.isThrottled = _ -> used.merge(local.clock.instant().getEpochSecond() / seconds, 1, Integer::sum) > reads;
+
+        for (String value : List.of("second", "third")) {
+            remote.secrets.replaceAll((_, _) -> Map.of("v", value));
+            pollEachSecond(2 * (20 / reads + 1) * seconds + 30);
+
+            assertThat(IntStream.range(0, 20).mapToObj(i -> shown(item("orders-" + i), SecretForm.PLAIN).content()))
+                    .containsOnly("a=" + value);
+        }
+    }
+
+    @Test
+    void aSecretThatIsAlwaysThrottledIsReportedAndDoesNotStopTheOthers() {
+        remote.secrets.put("orders/a", Map.of("v", "1"));
+        publish(ADMIN, item("orders-a"), DocumentFormat.PROPERTIES, "a={vault}orders/a#v");
+        publish(LOGIN);
+        remote.isThrottled = "orders/a"::equals;
+
+        pollEachSecond(30);
+        assertThat(causes()).isEmpty();
+        rotate(2);
+        pollEachSecond(90);
+
+        assertThat(delivered()).isEqualTo(login(2));
+        assertThat(causes()).containsExactly(Cause.UNREACHABLE);
+    }
+
+    @Test
     void theValuesOfAStaticRoleAreNotDecodedUntilItIsDue() {
         remote.rotatesIn = () -> Duration.ofHours(1);
         publish(LOGIN);
@@ -274,5 +327,34 @@ class StorePollerTest extends ReferenceFixture {
                     .isEqualTo(now.entry().version() != version || !now.content().equals(last.content()));
             last = now;
         }
+    }
+
+    @Test
+    void theExpiryOfACredentialIsAnnouncedAWeekAndADayAhead() {
+        publish(LOGIN);
+        Instant end = local.clock.instant().plus(Duration.ofDays(10));
+        List<Long> daysAhead = new ArrayList<>();
+        CredentialExpiry before = null;
+
+        for (int step = 0; step < 19; step++) {
+            // Each leader computes a slightly different time.
+            remote.credentialExpiry = end.plusSeconds(step % 3);
+            local.pass(Duration.ofHours(12).plusMinutes(1));
+            poller().round();
+            CredentialExpiry now = CredentialExpiry
+                    .read(local.store.view().read(CredentialExpiry.ALL, 1).keys().getFirst());
+            if (now.warnsAfter(before)) {
+                daysAhead.add(Duration.between(local.clock.instant(), end).toDays());
+            }
+            before = now;
+        }
+
+        assertThat(daysAhead).containsExactly(6L, 0L);
+        assertThat(stores.find(ADMIN, HERE, "vault").orElseThrow().expiresSoonAfter(local.clock.instant())).isTrue();
+        remote.credentialExpiry = null;
+        remote.bind(local, vault, HERE, null, "orders*", "orders/*");
+        assertThat(stores.find(ADMIN, HERE, "vault").orElseThrow().credentialExpiresAt()).isNull();
+        poll();
+        assertThat(local.store.view().count(CredentialExpiry.ALL)).isZero();
     }
 }

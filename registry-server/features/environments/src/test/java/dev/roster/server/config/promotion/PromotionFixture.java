@@ -38,7 +38,7 @@ abstract class PromotionFixture {
     static final Route ORDERS = route(List.of(), List.of());
 
     final LocalStore local = new LocalStore();
-    final MemorySecretStore remote = new MemorySecretStore();
+    final MemorySecretStore remote = new MemorySecretStore(local);
     final SecretVault vault = Vaults.open(local).with(remote.clients);
     final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry(), vault);
     final ChangeSets sets = new ChangeSets(local.store, local.clock, vault);

@@ -68,7 +68,7 @@ abstract class GitFixture {
     final GitMetrics metrics = new GitMetrics(meters);
     final LocalKeyWrapping wrapping = new LocalKeyWrapping(() -> List.of(new MasterKey(new byte[32])), () -> {},
             new SecureRandom());
-    final MemorySecretStore remote = new MemorySecretStore();
+    final MemorySecretStore remote = new MemorySecretStore(local);
     final SecretVault vault = new SecretVault(local.store, wrapping, new SecureRandom(), local.clock, meters)
             .with(remote.clients);
     final DeliveryReports reports = new DeliveryReports(local.store, "a", local.clock, meters);

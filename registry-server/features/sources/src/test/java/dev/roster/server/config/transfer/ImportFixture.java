@@ -45,7 +45,7 @@ abstract class ImportFixture {
     final LocalStore local = new LocalStore();
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final AuditWriter audit = new AuditWriter("a", local.clock, new SecureRandom());
-    final MemorySecretStore remote = new MemorySecretStore();
+    final MemorySecretStore remote = new MemorySecretStore(local);
     final SecretVault vault = Vaults.open(local).with(remote.clients);
     final ConfigReleases releases = DefaultPlans.releases(local, vault);
     final ConfigImports imports = imports(local.store, releases);
