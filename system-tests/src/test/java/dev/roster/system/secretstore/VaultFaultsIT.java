@@ -12,6 +12,7 @@ import dev.roster.client.ApiCall;
 import dev.roster.client.ApiOperations;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
+import dev.roster.system.operations.PlantedSecrets;
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
@@ -53,7 +54,7 @@ class VaultFaultsIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        vault = new VaultServer(directory);
+        vault = new VaultServer(directory.resolve("vault"));
         vault.readPolicy("shop", "secret/data/*");
         stubs = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/v1/", VaultFaultsIT::standby);
         stubs.createContext("/receiver", exchange -> {
@@ -63,7 +64,9 @@ class VaultFaultsIT {
             }
         });
         stubs.start();
+        String masterKey = new PlantedSecrets(directory).key("the master key", "roster-master-1.");
         cluster = RosterCluster.start(3, member -> member.startTimeout(Duration.ofMinutes(5))
+                .property("roster.secrets.master-key", masterKey)
                 .property("roster.notifications.receivers.test.url", stubAddress() + "/receiver"));
         reader = Credentials.token(cluster.client().as(() -> Credentials.user("admin", cluster.adminPassword())).api()
                 .ask(ApiCall.post("/tokens").body(Map.of("description", "test", "role", "reader", "secrets", true))
