@@ -116,8 +116,8 @@ public final class RejectedSignIns {
     private void write(String account, Attempts next) {
         own.put(account, next);
         if (store != null) {
-            var _ = store.commit(Txn.when(List.of(), new PutKey(key(account),
-                    new ValueWriter(FORMAT).instant(next.at).texts(next.rejected).text(next.reason).toValue())));
+            var _ = AuditContext.outside(() -> store.commit(Txn.when(List.of(), new PutKey(key(account),
+                    new ValueWriter(FORMAT).instant(next.at).texts(next.rejected).text(next.reason).toValue()))));
         }
     }
 

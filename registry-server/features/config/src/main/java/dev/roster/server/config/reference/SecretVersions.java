@@ -2,6 +2,7 @@ package dev.roster.server.config.reference;
 
 import dev.roster.api.secrets.StoreConnection;
 import dev.roster.server.platform.Sha256;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -128,6 +129,6 @@ final class SecretVersions {
     }
 
     private boolean commit(Txn txn) {
-        return Outcome.await(store.commit(txn)).succeeded();
+        return Outcome.await(AuditContext.outside(() -> store.commit(txn))).succeeded();
     }
 }
