@@ -88,7 +88,8 @@ class SecretsConfiguration {
     KeyRotation keyRotation(Store store, SecretVault vault, Wrapping wrapping, InstantSource clock) {
         return new KeyRotation(store, vault, wrapping.keys(),
                 List.of(new SealedVersions(), new SealedDrafts(), new SealedSources(), new SealedBindings(),
-                        new ReferenceValues.Records(), new SealedCheckHeaders(store, vault), new OwnSecret.Records(), new MarkedValues.Records()),
+                        new ReferenceValues.Records(), new SealedCheckHeaders(store, vault), new OwnSecret.Records(),
+                        new MarkedValues.Records()),
                 clock);
     }
 

@@ -11,7 +11,6 @@ import dev.roster.server.store.ValueWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +69,7 @@ public final class RejectedSignIns {
     }
 
     /**
-     * Returns the last rejection and the time of the next attempt, if a credential must not be tried now.
+     * Returns an explanation with the last rejection, if a credential must not be tried now.
      *
      * @param account names the service and the account
      */
@@ -79,9 +78,10 @@ public final class RejectedSignIns {
         Duration pause = pause(last, fingerprint(credential));
         return hasPassed(pause, last)
                 ? Optional.empty()
-                : Optional.of(last.reason + ". To avoid a lockout, Roster does not try "
-                        + (last.rejected.size() < MAX_REJECTIONS ? "this credential again" : "to sign in") + " before "
-                        + last.at.plus(pause).truncatedTo(ChronoUnit.SECONDS));
+                : Optional.of(last.reason + ". To avoid a lockout, Roster waits up to " + LONG_PAUSE.toMinutes()
+                        + " minutes before it " + (last.rejected.size() < MAX_REJECTIONS
+                                ? "tries this credential again"
+                                : "signs in again"));
     }
 
     private Duration pause(Attempts last, String fingerprint) {
