@@ -84,7 +84,7 @@ class SecretPagesController {
             if (changed.changeSet() != null) {
                 return inReview(changed.changeSet(), redirect);
             }
-            Flash.done(redirect, "secrets.done." + action, changed.path(), changed.items().size());
+            Flash.done(redirect, "named.done." + action, changed.path(), changed.items().size());
             return BACK;
         } catch (RefusedException e) {
             Forms.showRefusal(e, model, response);
@@ -102,7 +102,7 @@ class SecretPagesController {
             if (moved.changeSet() != null) {
                 return inReview(moved.changeSet(), redirect);
             }
-            Flash.done(redirect, "secrets.moved", String.valueOf(typed.property), moved.reference());
+            Flash.done(redirect, "named.moved", String.valueOf(typed.property), moved.reference());
             return BACK;
         } catch (RefusedException e) {
             Forms.showRefusal(e, model, response);
