@@ -154,7 +154,7 @@ public final class PastSecrets {
     private boolean tryConceal(ItemKey item, long since, List<ItemKey> deleted) {
         try {
             return IntStream.range(0, OptimisticChange.MAX_ATTEMPTS).anyMatch(_ -> conceal(item, since, deleted));
-        } catch (SecretException | InvalidArgumentException e) {
+        } catch (SecretException | InvalidArgumentException | IllegalArgumentException e) {
             log.debug("Earlier versions of {} wait to be encrypted: {}", item, e.getMessage());
             return false;
         }

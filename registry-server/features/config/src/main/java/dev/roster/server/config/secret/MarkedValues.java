@@ -12,7 +12,10 @@ import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,6 +27,9 @@ import java.util.stream.Stream;
  * @param before only versions below this one can have had them
  */
 public record MarkedValues(SecretPlace place, long before, String sealed) {
+
+    /** Limit (Configuration): Characters of the values that an item remembers as marked, for a restore and for Git labels. */
+    static final int MAX_CHARACTERS = 128 * 1024;
 
     private static final String PREFIX = "config/marked/";
     private static final int FORMAT = 1;
@@ -64,10 +70,18 @@ public record MarkedValues(SecretPlace place, long before, String sealed) {
         return values;
     }
 
-    /** Returns the transaction that stores other values, unless the record has changed since a view. */
+    /** Returns the transaction that stores other values, unless the record has changed since a view. The newest ones are kept. */
     public Txn replace(ReadView view, SecretVault vault, Set<Marked> values) {
-        ValueWriter writer = new ValueWriter(FORMAT).count(values.size());
-        values.forEach(one -> writer.text(one.property).text(one.value).number(one.before));
+        List<Marked> kept = new ArrayList<>();
+        int characters = 0;
+        for (Marked one : values.stream().sorted(Comparator.comparingLong(Marked::before).reversed()).toList()) {
+            if (characters + one.property.length() + one.value.length() <= MAX_CHARACTERS) {
+                characters += one.property.length() + one.value.length();
+                kept.add(one);
+            }
+        }
+        ValueWriter writer = new ValueWriter(FORMAT).count(kept.size());
+        kept.forEach(one -> writer.text(one.property).text(one.value).number(one.before));
         SecretVault.Sealed next = vault.sealBytes(view, sealedAt(), writer.toBytes());
         return Txn.when(
                 Stream.concat(next.compares().stream(), Stream.of(Compare.unchanged(view, key(place)))).toList(),
