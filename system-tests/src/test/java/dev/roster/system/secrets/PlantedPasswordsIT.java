@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -60,7 +61,7 @@ class PlantedPasswordsIT {
     private final Map<String, Set<String>> marked = new HashMap<>();
 
     /** By environment and reference: the value in the store, and the one before it. */
-    private final Map<String, String> stored = new HashMap<>();
+    private final Map<String, String> stored = new LinkedHashMap<>();
     private final Map<String, String> previous = new HashMap<>();
 
     private RosterProcess server;
@@ -153,8 +154,10 @@ class PlantedPasswordsIT {
                 : pick(List.copyOf(text.keySet()));
         String value = values.get(property);
         boolean isPlain = value != null && value.equals(text.get(property));
-        String reference = "{roster}" + item + "/db#" + property.replace('.', '-');
-        String key = environment + " " + reference;
+        String secret = item + "/s" + steps.size();
+        List<String> own = stored.keySet().stream().filter(one -> one.startsWith(environment + " {roster}" + item))
+                .toList();
+        String key = own.isEmpty() ? null : pick(own);
         switch (step) {
             case PLANT, PLANT_SECRET -> {
                 String password = plant(environment);
@@ -167,31 +170,28 @@ class PlantedPasswordsIT {
             }
             case MOVE -> {
                 return value != null && outsider.call("POST", here + "/secret-moves",
-                        Map.of("item", item, "property", property, "reference", reference)).isOk()
-                        && stored.put(key, value) == null && mark(value, environment);
+                        Map.of("item", item, "property", property, "reference", secret + "#value")).isOk()
+                        && stored.put(environment + " {roster}" + secret + "#value", value) == null
+                        && mark(value, environment);
             }
             case ROTATE -> {
+                // A secret of the other environment gets a value here too, so that its reference can be promoted.
+                String reference = stored.isEmpty()
+                        ? "{roster}" + secret + "#value"
+                        : pick(List.copyOf(stored.keySet())).split(" ", 2)[1];
                 String password = plant(environment);
                 outsider.call("POST", here + "/secret-changes",
-                        Map.of("path", item + "/db", "fields", Map.of(property.replace('.', '-'), password)))
-                        .required();
-                if (stored.containsKey(key)) {
-                    previous.keySet().removeIf(one -> one.startsWith(environment + " {roster}" + item));
-                    previous.put(key, stored.get(key));
-                }
-                stored.put(key, password);
+                        Map.of("path", pathOf(reference), "fields", Map.of("value", password))).required();
+                previous.put(environment + " " + reference, stored.put(environment + " " + reference, password));
                 return mark(password, environment);
             }
             case REVERT -> {
-                String rotated = previous.keySet().stream()
-                        .filter(one -> one.startsWith(environment + " {roster}" + item))
-                        .findAny().orElse(null);
-                if (rotated != null) {
-                    outsider.call("POST", here + "/secret-changes", Map.of("path", item + "/db", "action", "revert"))
-                            .required();
-                    previous.put(rotated, stored.put(rotated, previous.get(rotated)));
+                if (previous.get(key) == null) {
+                    return false;
                 }
-                return rotated != null;
+                outsider.call("POST", here + "/secret-changes", Map.of("path", pathOf(key), "action", "revert"))
+                        .required();
+                return previous.put(key, stored.put(key, previous.get(key))) != null;
             }
             case RENAME -> {
                 // The holder of the right pastes what the API has returned, without any marker.
@@ -262,6 +262,10 @@ class PlantedPasswordsIT {
             }
         }
         throw new AssertionError(step);
+    }
+
+    private static String pathOf(String reference) {
+        return reference.substring(reference.indexOf('}') + 1, reference.indexOf('#'));
     }
 
     private String plant(String environment) {
