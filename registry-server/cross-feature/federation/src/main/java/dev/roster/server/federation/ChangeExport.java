@@ -1,7 +1,5 @@
 package dev.roster.server.federation;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.roster.api.federation.FollowPosition;
 import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;

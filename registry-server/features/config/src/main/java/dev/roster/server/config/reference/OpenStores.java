@@ -1,7 +1,5 @@
 package dev.roster.server.config.reference;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.argument.InvalidArgumentException;
