@@ -291,7 +291,7 @@ public final class PastSecrets {
             next.find(ConfigKeys.head(item)).filter(head -> ReleaseRecord.readEntry(head).version() == entry.version())
                     .ifPresent(head -> operations.add(new PutKey(head.key(), ReleaseRecord.write(entry))));
         });
-        return operations;
+        return List.copyOf(operations);
     }
 
     /** Returns a text from outside the item's history, such as an old commit, with the values encrypted that were marked. */

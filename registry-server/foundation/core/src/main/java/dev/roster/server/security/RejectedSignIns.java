@@ -96,7 +96,7 @@ public final class RejectedSignIns {
         return count == 1 ? FIRST_PAUSE : LONG_PAUSE;
     }
 
-    /** @param reason has no secret */
+    /** Takes a reason that has no secret. */
     public void noteRejection(String account, String credential, String reason) {
         List<String> before = recent(account).rejected;
         write(account, new Attempts(clock.instant(),

@@ -2,7 +2,6 @@ package dev.roster.server.secretstore;
 
 import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreConnection.Auth;
-import dev.roster.api.secrets.StoreConnection.Type;
 import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.backup.s3.S3Credentials;
@@ -47,7 +46,7 @@ public final class StoreClients implements StoreClient.Factory {
 
     @Override
     public StoreClient open(StoreConnection connection, String credential) {
-        if (connection.type() == Type.AWS_SECRETS_MANAGER) {
+        if (connection.type() == StoreConnection.Type.AWS_SECRETS_MANAGER) {
             return new AwsSecrets(aws("AWS Secrets Manager", "secretsmanager", connection, credential));
         }
         VaultSession session = vault(connection, credential::strip);
