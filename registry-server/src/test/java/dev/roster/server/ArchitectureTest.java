@@ -273,7 +273,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void clientsOfSecretStoresKnowNoDocuments() {
         check(classes().that().resideInAPackage(in("secretstore")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("secretstore"), in("config.reference"), in("config.secret"),
-                        in("store"), in("argument"), in("backup.s3"), "dev.roster.api.secrets", "javax.net.ssl..",
+                        in("store"), in("argument"), in("backup.s3"), in("lockout"), "dev.roster.api.secrets",
+                        "javax.net.ssl..",
                         "tools.jackson..", "software.amazon.awssdk.."))
                 .because("who may read a secret is decided without knowing how it is fetched"));
     }

@@ -1,7 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.config.reference.StoreClient;
-import dev.roster.server.security.RejectedSignIns;
+import dev.roster.server.lockout.RejectedSignIns;
 import dev.roster.server.settings.RosterProperties;
 import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;

@@ -2,9 +2,9 @@ package dev.roster.server.trust;
 
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.config.secret.KeyWrapping;
+import dev.roster.server.lockout.RejectedSignIns;
 import dev.roster.server.secretstore.RemoteKeyWrapping;
 import dev.roster.server.secretstore.StoreClients;
-import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.settings.RosterProperties;
 import java.time.Duration;
 import java.time.InstantSource;

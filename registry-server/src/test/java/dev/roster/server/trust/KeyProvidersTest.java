@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.config.secret.MasterKeyUnavailableException;
-import dev.roster.server.security.RejectedSignIns;
+import dev.roster.server.lockout.RejectedSignIns;
 import dev.roster.server.settings.RosterProperties;
 import java.time.Instant;
 import java.time.InstantSource;

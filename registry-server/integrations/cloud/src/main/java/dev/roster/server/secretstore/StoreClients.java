@@ -6,7 +6,7 @@ import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.backup.s3.S3Credentials;
 import dev.roster.server.config.reference.StoreClient;
-import dev.roster.server.security.RejectedSignIns;
+import dev.roster.server.lockout.RejectedSignIns;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;

@@ -4,8 +4,8 @@ import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreConnection.Auth;
 import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.config.reference.StoreReadException;
+import dev.roster.server.lockout.RejectedSignIns;
 import dev.roster.server.secretstore.StoreHttp.Response;
-import dev.roster.server.security.RejectedSignIns;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -253,8 +253,8 @@ final class VaultSession {
 
     /** Of the auth methods that Roster supports, only this one has a lockout. */
     private Response logInByAppRole(String role, String secretId) {
-        String account = String.join(" ", connection.address(), connection.vaultNamespace(), connection.authMount(),
-                role);
+        String account = connection.address() + ' ' + connection.vaultNamespace() + ' ' + connection.authMount() + ' '
+                + role;
         Lock turn = rejections.lockOf(account);
         http.lock(turn);
         try {

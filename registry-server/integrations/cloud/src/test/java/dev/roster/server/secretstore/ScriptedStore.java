@@ -7,7 +7,7 @@ import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreConnection.Auth;
 import dev.roster.api.secrets.StoreConnection.Type;
 import dev.roster.server.fixture.MovableClock;
-import dev.roster.server.security.RejectedSignIns;
+import dev.roster.server.lockout.RejectedSignIns;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

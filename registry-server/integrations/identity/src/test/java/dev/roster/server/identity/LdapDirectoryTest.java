@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.unboundid.ldap.sdk.LDAPException;
 import dev.roster.server.ReadsOutput;
+import dev.roster.server.lockout.RejectedSignIns;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.ExternalIdentity;
 import dev.roster.server.security.ExternalIdentity.Person;
-import dev.roster.server.security.RejectedSignIns;
 import dev.roster.server.security.UserName;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;

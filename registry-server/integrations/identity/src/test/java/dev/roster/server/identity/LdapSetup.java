@@ -3,7 +3,7 @@ package dev.roster.server.identity;
 import dev.roster.server.fixture.MovableClock;
 import dev.roster.server.identity.DirectorySettings.Reader;
 import dev.roster.server.identity.DirectorySettings.Search;
-import dev.roster.server.security.RejectedSignIns;
+import dev.roster.server.lockout.RejectedSignIns;
 import dev.roster.server.security.UserName;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;

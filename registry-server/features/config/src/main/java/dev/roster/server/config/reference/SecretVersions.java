@@ -88,8 +88,8 @@ final class SecretVersions {
     boolean accept(StoreBinding binding, String path, Instant writtenAt) {
         Key key = Key.of(prefix(binding) + path);
         StoreConnection at = binding.connection();
-        String source = Sha256.hex(String.join("\n", StoreSettings.label(at.type()), at.address(), at.vaultNamespace(),
-                at.mount(), at.region(), at.prefix()), 8);
+        String source = Sha256.hex(StoreSettings.label(at.type()) + ' ' + at.address() + ' ' + at.vaultNamespace() + ' '
+                + at.mount() + ' ' + at.region() + ' ' + at.prefix(), 8);
         Duration patience = at.type() == StoreConnection.Type.AWS_SECRETS_MANAGER ? AWS_PATIENCE : VAULT_PATIENCE;
         for (ReadView view = store.view();; view = Outcome.await(store.linearizableView())) {
             Optional<Newest> known = view.find(key).map(Newest::read).filter(one -> one.source.equals(source));

@@ -1,4 +1,4 @@
-package dev.roster.server.security;
+package dev.roster.server.lockout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
