@@ -341,7 +341,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     @Test
     void onlyIdentityKnowsHowOthersVouchForPeople() {
         check(classes().that().resideInAPackage(in("identity")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("identity"), in("security"), in("argument"), "com.nimbusds..",
+                .resideInAnyPackage(platformAnd(in("identity"), in("security"), in("argument"), in("lockout"),
+                        "com.nimbusds..",
                         "com.github.benmanes.caffeine..", "io.micrometer.core..", "javax.net..",
                         "javax.naming..", "javax.security.auth.x500..",
                         "org.springframework.ldap..", "org.springframework.dao..", "org.springframework.security.."))

@@ -123,7 +123,7 @@ final class SecretVersions {
                         && Newest.read(one).readAt.isBefore(limit))
                 .limit(MAX_DELETED).toList();
         if (!unused.isEmpty()) {
-            commit(new Txn(unused.stream().map(one -> Compare.unchanged(one.key(), one)).toList(),
+            var _ = commit(new Txn(unused.stream().map(one -> Compare.unchanged(one.key(), one)).toList(),
                     unused.stream().<Operation>map(one -> new DeleteKeys(one.key())).toList(), List.of()));
         }
     }
