@@ -18,6 +18,10 @@
     <dependencies>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-store</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>registry-server-core</artifactId>
         </dependency>
         <dependency>
@@ -108,4 +112,19 @@
             </dependencies>
         </profile>
     </profiles>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <configuration>
+                    <ignoredNonTestScopedDependencies combine.children="append">
+                        <!-- Comes with the core, and only tests use it directly. -->
+                        <ignoredNonTestScopedDependency>dev.roster:registry-server-store</ignoredNonTestScopedDependency>
+                    </ignoredNonTestScopedDependencies>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
 </project>
