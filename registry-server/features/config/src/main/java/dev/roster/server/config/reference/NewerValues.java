@@ -76,9 +76,11 @@ public final class NewerValues {
             Map<SecretPlace, Map<String, String>> opened = new HashMap<>();
             Map<SecretReference, String> values = new HashMap<>();
             List<Instant> times = new ArrayList<>(newer.values().stream().map(Copy::readAt).toList());
-            // Roster's own store has stayed as it is at present.
+            // Roster's own store has stayed as it is at present, unless this is another cluster's backup.
             old.resolved().forEach(reference -> OwnSecret.find(backup, old.place().namespace(), reference)
-                    .filter(secret -> secret.reaches(old.place().item())).ifPresent(secret -> {
+                    .filter(secret -> secret.reaches(old.place().item())
+                            && secret.equals(OwnSecret.of(present, secret.name())))
+                    .ifPresent(secret -> {
                         Optional.ofNullable(secret.open(vault).last().get(reference.field()))
                                 .ifPresent(value -> values.put(reference, value));
                         times.add(secret.changedAt());
