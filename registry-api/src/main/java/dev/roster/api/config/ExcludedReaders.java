@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param tokens at most 100 of their tokens, those of applications first
  * @param otherTokens how many further ones there are, including those that the caller may not list
- * @param applications those whose running clients report that they get secrets masked
+ * @param applications the applications whose running clients report that they get secrets masked
  */
 public record ExcludedReaders(List<ExcludedToken> tokens, int otherTokens, List<String> applications) {
     public ExcludedReaders {
