@@ -3869,7 +3869,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SecretChanged'}
-              example: {path: orders/db, number: 2, items: [orders]}
+              example: {path: orders/db, number: 2, addedFields: [], items: [orders]}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -12205,7 +12205,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        path: {type: string, description: 'Its application and name, such as `orders/db`; required'}
+        path: {type: string, description: 'Its application and name, such as `orders/db`; required. Add `#field` to delete one field'}
         action: {$ref: '#/components/schemas/SecretChangeAction'}
         fields: {type: object, additionalProperties: {type: string}, description: The values to set; other fields stay}
         sharedWith: {type: array, items: {type: string}, description: 'Replaces the other items that may refer to it: names, or their beginning and `*`'}
@@ -12214,11 +12214,12 @@ components:
         emergency: {type: string, description: Why it cannot wait for review}
     SecretChanged:
       type: object
-      required: [path, number, items]
+      required: [path, number, addedFields, items]
       properties:
         path: {type: string}
         number: {type: integer, format: int64}
-        items: {type: array, items: {type: string}, description: Those whose clients get a new value}
+        addedFields: {type: array, items: {type: string}, description: Those that it did not have before}
+        items: {type: array, items: {type: string}, description: The items whose clients get a new value}
         changeSet: {type: integer, format: int64, description: The one that waits for review}
     SecretMoveRequest:
       type: object
@@ -12244,7 +12245,7 @@ components:
         path: {type: string}
         action: {$ref: '#/components/schemas/SecretChangeAction'}
         baseNumber: {type: integer, format: int64, description: It can be published only while the secret has this number}
-        fields: {type: array, items: {type: string}, description: Those that get a value}
+        fields: {type: array, items: {type: string}, description: Those that get a value or are deleted}
         sharedWith: {type: array, items: {type: string}}
     ReferenceStatus:
       type: object

@@ -4,6 +4,8 @@ import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetActionRequest;
 import dev.roster.api.config.ChangeSetActionRequest.Action;
 import dev.roster.api.config.GrayRelease;
+import dev.roster.api.secrets.NamedSecret;
+import dev.roster.api.secrets.ProposedSecret;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
@@ -65,7 +67,11 @@ class ChangeSetController {
         Slice<DraftView> views = DraftView.page(set, drafts, from, api);
         boolean edits = rights.maySome(Role.EDITOR, ns, Kind.ITEMS)
                 && drafts.stream().allMatch(draft -> rights.may(Role.EDITOR, ns, Kind.ITEMS, draft.name()));
-        Progress progress = new Progress(set, Progress.rules(ns, api), drafts,
+        ProposedSecret secret = set.secret();
+        boolean outdated = secret != null
+                && api.all(ApiCall.get("/namespaces/{namespace}/secrets", ns), NamedSecret.class)
+                        .anyMatch(one -> one.path().equals(secret.path()) && one.number() != secret.baseNumber());
+        Progress progress = new Progress(set, Progress.rules(ns, api), drafts, outdated,
                 views.items().stream().filter(view -> !view.check().publishable()).count(), user.name(), edits,
                 rights.may(Role.ADMIN, ns));
         model.addAttribute("set", set).addAttribute("progress", progress).addAttribute("views", views);

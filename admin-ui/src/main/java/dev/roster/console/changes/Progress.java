@@ -10,11 +10,13 @@ import java.util.List;
 /**
  * How far a change set is, what is missing, and what one user can do about it.
  *
+ * @param secretOutdated whether its secret has been changed since it was proposed
  * @param failing how many of the drafts that were checked would be refused
  * @param edits whether the user may change all of its items
  * @param admin whether the user is an admin of the namespace
  */
-record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long failing, String user, boolean edits,
+record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, boolean secretOutdated, long failing,
+        String user, boolean edits,
         boolean admin) {
 
     static PublishRules rules(String ns, Api api) {
@@ -23,8 +25,11 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
 
     /** The end of the key of the sentence that the page begins with. */
     public String verdict() {
-        if (!finished() && !hasChanges()) {
+        if (!finished() && drafts.isEmpty() && set.secret() == null) {
             return "empty";
+        }
+        if (!finished() && secretOutdated) {
+            return "secret-outdated";
         }
         if (!is(Status.REJECTED) && blocked()) {
             return stale() > 0 ? "stale" : failing > 0 ? "failing" : "gray";
@@ -95,7 +100,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
     }
 
     private boolean hasChanges() {
-        return !drafts.isEmpty() || set.secret() != null;
+        return !drafts.isEmpty() || (set.secret() != null && !secretOutdated);
     }
 
     /** Not while a draft has to be edited, which would drop the review. */
@@ -106,7 +111,8 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
     public boolean approves() {
         boolean given = set.verdicts().stream()
                 .anyMatch(verdict -> verdict.reviewer().equals(user) && !"deleted".equals(verdict.held()));
-        return edits && needsReview() && counts(user) && (!given || approvals() >= rules.approvals());
+        return edits && !secretOutdated && needsReview() && counts(user)
+                && (!given || approvals() >= rules.approvals());
     }
 
     public boolean rejects() {
@@ -133,7 +139,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
     }
 
     public boolean schedules() {
-        return (publishesSome() || (edits && is(Status.IN_REVIEW))) && stale() == 0;
+        return (publishesSome() || (edits && is(Status.IN_REVIEW))) && stale() == 0 && !secretOutdated;
     }
 
     /** Whether the user can take a step that is asked about first; {@code item} is empty unless the step is about a draft. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param path its application and name
  * @param action what is done
  * @param baseNumber the change set can be published only while the secret has this number
- * @param fields the names of those that get a value
+ * @param fields the names of those that get a value or are deleted
  * @param sharedWith the new patterns of other items that may refer to it; null if they stay
  */
 public record ProposedSecret(String path, SecretChangeRequest.Action action, long baseNumber, List<String> fields,

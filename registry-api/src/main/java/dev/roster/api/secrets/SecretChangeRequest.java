@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes a secret in Roster's own store.
  *
- * @param path required: its application and name, such as {@code orders/db}
+ * @param path required: its application and name, such as {@code orders/db}; to delete one field, followed by {@code #field}
  * @param action {@code SET} by default
  * @param fields the values to set, by name; other fields stay
  * @param sharedWith replaces the patterns of other items that may refer to it; only an admin may give it
@@ -25,7 +25,7 @@ public record SecretChangeRequest(@Nullable String path, @Nullable Action action
         SET,
         /** Puts back its previous value, also after it was deleted. */
         REVERT,
-        /** Deletes it, if no item refers to it. */
+        /** Deletes it or one field, if no item refers to that. */
         DELETE
     }
 

@@ -17,7 +17,6 @@ import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.PublishOptions;
 import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.WaitOptions;
-import java.io.Console;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,8 +71,11 @@ final class OwnSecretCommands {
             return changed.changeSet() != null
                     ? new WaitOptions().report(api, new Published(List.of(), changed.changeSet()))
                     : Result.of(changed, "The secret " + path + " in namespace " + api.namespace() + " " + done
+                            + changed.addedFields().stream()
+                                    .map(field -> "\nIt has the new field {roster}" + path + "#" + field)
+                                    .collect(Collectors.joining())
                             + (changed.items().isEmpty()
-                                    ? ""
+                                    ? "\nNo item gets a new value."
                                     : "\nThe clients of these items get the new value: "
                                             + String.join(", ", changed.items())));
         }
@@ -93,6 +95,10 @@ final class OwnSecretCommands {
             if (fields.isEmpty() && sharedWith == null) {
                 throw new Refused(ExitCode.USAGE, "Name a field, as in 'secrets set " + path + " password'.");
             }
+            if (!hasConsole() && fields.stream().filter(field -> field.matches("[^=]*(=-)?")).count() > 1) {
+                throw new Refused(ExitCode.USAGE,
+                        "Standard input can give the value of one field. Write the others as FIELD=VALUE.");
+            }
             Map<String, String> values = new LinkedHashMap<>();
             for (String field : fields) {
                 String[] parts = field.split("=", 2);
@@ -101,16 +107,19 @@ final class OwnSecretCommands {
             }
             return change(api, Action.SET, values,
                     sharedWith == null ? null : sharedWith.stream().filter(item -> !item.isEmpty()).toList(),
-                    "is set." + values.keySet().stream().map(field -> "\n{roster}" + path + "#" + field)
-                            .collect(Collectors.joining()));
+                    "is set.");
         }
 
         @SuppressWarnings("SystemConsoleNull")
+        private static boolean hasConsole() {
+            return System.console() != null;
+        }
+
         private static String read(Terminal terminal, String field) throws IOException, Refused {
-            Console console = System.console();
-            String value = console == null
+            String value = !hasConsole()
                     ? DocumentOptions.inputValue(terminal)
-                    : new String(Objects.requireNonNullElse(console.readPassword("Value of %s: ", field), new char[0]));
+                    : new String(Objects.requireNonNullElse(System.console().readPassword("Value of %s: ", field),
+                            new char[0]));
             if (value.isEmpty()) {
                 throw new Refused(
                         "A field has no value. Write FIELD=VALUE, or give the value of one field on standard input.");
@@ -128,7 +137,7 @@ final class OwnSecretCommands {
         }
     }
 
-    @Command(name = "delete", description = "Deletes a secret that no item refers to.", footer = "%nExample: bin/roster secrets delete orders/db")
+    @Command(name = "delete", description = "Deletes a secret, or with #FIELD one of its fields, if no item refers to it.", footer = "%nExample: bin/roster secrets delete orders/db")
     static final class Delete extends Change {
 
         @Override

@@ -98,7 +98,11 @@ public final class DocumentOptions {
 
     /** Reads a value from standard input, without the line break that ends it. */
     public static String inputValue(Terminal terminal) throws IOException, Refused {
-        return decode("-", bytes(terminal, "-"), null).replaceFirst("\\r?\\n\\z", "");
+        try {
+            return DecodedText.of(bytes(terminal, "-"), null).text().replaceFirst("\\r?\\n\\z", "");
+        } catch (MalformedTextException e) {
+            throw new Refused("Standard input " + e.problem() + ". Give the value as UTF-8.");
+        }
     }
 
     private static String itemOf(NamespaceApi api, String file) throws Refused {

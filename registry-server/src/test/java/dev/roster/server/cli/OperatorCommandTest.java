@@ -79,7 +79,7 @@ class OperatorCommandTest {
     @CsvSource(delimiter = '|', value = {"backup x --url|backup needs a value for --url",
             "backup x --overwrite=maybe|has an invalid value for option '--overwrite': 'maybe' is neither true nor false",
             "members add|members add wants one name",
-            "secrets|wants one of [references, refresh, keys, rotate, rotate-master]",
+            "secrets|wants one of [list, set, revert, delete, move, references, stores, refresh, keys, rotate, rotate-master]",
             "backup|backup wants one file", "restore --roster.data-dir=x|restore wants one file",
             "join-token --loud|does not know '--loud'", "render|render wants one folder",
             "members d|wants nothing, or one of [add, lead, promote, rebuild, remove]",

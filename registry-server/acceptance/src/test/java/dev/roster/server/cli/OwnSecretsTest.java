@@ -13,6 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Roster's own secret store, by the command line and the API of a whole server. */
 @Timeout(120)
@@ -114,6 +116,68 @@ class OwnSecretsTest extends CommandTest {
     }
 
     @Test
+    void aMisspelledFieldIsReportedAndCanBeDeleted() {
+        admin().publish("orders", "properties", LOGIN);
+        assertThat(roster(0, "secrets set orders/db pasword=second-password"))
+                .contains("new field {roster}orders/db#pasword", "No item gets a new value");
+
+        assertThat(roster(1, "secrets delete orders/db#password")).contains("in use");
+        roster(0, "secrets delete orders/db#pasword");
+        assertThat(roster(0, "secrets list")).contains("password,username").doesNotContain("pasword");
+        assertThat(application.content("orders")).isEqualTo(login("ann", "first-password"));
+        roster(ExitCode.USAGE.number(), "secrets set orders/db username password");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"config encrypt orders --force", "secrets move orders mail.password",
+            "config set orders mail.password=Shared-pass-1 --secret"})
+    void theCopiesOfAPasswordAreHiddenWithIt(String command) {
+        long plain = admin().publish("orders", "yaml",
+                "# db: Shared-pass-1\nmail:\n  password: Shared-pass-1\n  login: ann/Shared-pass-1\n");
+        roster(0, command);
+
+        assertThat(admin().content("orders") + admin().read("/configs/orders/versions/" + plain))
+                .doesNotContain("Shared-pass-1");
+        assertThat(application.content("orders")).contains("# db: (secret)", "ann/Shared-pass-1");
+    }
+
+    @Test
+    void encryptingChangesNoValue() {
+        admin().publish("orders", "yaml",
+                "a:\n  password: &pw anchored\nb: *pw\nurl: mongodb://ann:embedded@127.0.0.1/db\n");
+        roster(0, "config encrypt orders --force");
+        assertThat(admin().content("orders")).doesNotContain("embedded", "password: anchored");
+        assertThat(application.content("orders")).contains("password: \"anchored\"", "b: \"anchored\"",
+                "ann:embedded@");
+
+        long octal = admin().publish("billing", "yaml", "db.password: 0123456\n");
+        for (String command : List.of("config encrypt billing --force", "secrets move billing db.password")) {
+            assertThat(roster(1, command)).contains("quotes around db.password in billing, line 1");
+        }
+        admin().publish("billing", "yaml", "db.password: '{secret}0123456'\n");
+        assertThat(admin().read("/configs/billing/versions/" + octal).toString()).doesNotContain("0123456\\");
+        assertThat(application.read("/configs/billing/versions/" + octal).get("content").asString())
+                .contains("\"0123456\"");
+    }
+
+    @Test
+    void noPlainPasswordIsPushedToGit() {
+        try (GitHost host = new GitHost()) {
+            String head = host.commit(Map.of("orders.properties", "size=1\n"));
+            admin().ok("PUT", "/git", "{'url': '" + host.httpUrl() + "', 'pollInterval': 'P1D', 'edits': 'commit'}");
+            await().until(() -> admin().status("GET", "/configs/orders", "") == 200);
+
+            assertThat(roster(1, "config set orders smtp.password=plain"))
+                    .contains("{roster}APPLICATION/NAME#password");
+            assertThat(host.head()).isEqualTo(head);
+            roster(0, "config set orders smtp.password={not-secret}plain");
+            assertThat(host.read("orders.properties")).contains("smtp.password=plain");
+        } finally {
+            admin().call("DELETE", "/git", "");
+        }
+    }
+
+    @Test
     void followsReviewAlsoThroughAKeyRotation() {
         admin().publish("orders", "properties", LOGIN);
         requireReview();
@@ -163,6 +227,7 @@ class OwnSecretsTest extends CommandTest {
         requireReview();
         roster(ExitCode.IN_REVIEW.number(), "secrets move orders key");
         assertThat(admin().read("/configs/orders?secrets=cipher").toString()).doesNotContain("{roster}");
+        roster(ExitCode.IN_REVIEW.number(), "secrets move orders key");
     }
 
     @Test

@@ -81,7 +81,7 @@ class SecretEditsApiTest extends NamespaceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"yaml|password: '%s'", "xml|<password>%s</password>", "text|password=%s", "text|%s"})
-    void aRollbackToAPlainValueDoesNotDeclareThatItsPlaceHoldsNoSecret(String sample) {
+    void aRollbackToAPlainValueKeepsItsPlaceSecret(String sample) {
         String format = sample.substring(0, sample.indexOf('|'));
         String text = sample.substring(format.length() + 1) + "\n";
         User pipeline = user("pipeline", "editor", false);
@@ -90,8 +90,8 @@ class SecretEditsApiTest extends NamespaceTest {
                 text.formatted("{secret}hunter2" + (format.equals("yaml") ? "" : "{/secret}")));
         admin().ok("POST", "/configs/orders/rollback", "{'toVersion': 1, 'restoreSecrets': true}");
 
-        pipeline.publish("orders", format, text.formatted("changeme") + "\n");
-        assertThat(admin().masked("orders")).contains("changeme");
+        assertThat(admin().masked("orders")).contains(MASK).doesNotContain("changeme");
+        assertThat(user("holder", "reader", true).content("orders")).contains("changeme");
 
         pipeline.publish("orders", format, text.formatted("hunter2"));
         assertThat(admin().masked("orders")).contains(MASK).doesNotContain("hunter2");

@@ -41,10 +41,11 @@ public sealed class ConfigException extends ReportedException {
     }
 
     /** A secret of Roster's own store has another number than a change of it expects. */
-    public static ConfigException secretChanged(String path, long number) {
+    public static ConfigException secretChanged(String path, long expected, long number) {
         return new ConfigException(ProblemKind.CONFLICT,
-                "The secret " + path + " has been changed meanwhile, and now has number "
-                        + number + ". Make the change again");
+                "The secret " + path + (expected == 0
+                        ? " exists already. Change it instead"
+                        : " has been changed meanwhile, and now has number " + number + ". Make the change again"));
     }
 
     /** Concurrent changes to an item have exhausted the retries. */

@@ -4,6 +4,7 @@ import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.secret.Exposures;
 import dev.roster.server.config.secret.KeptReferences;
 import dev.roster.server.config.secret.KeptSecrets;
 import dev.roster.server.config.secret.ReferenceValues;
@@ -107,7 +108,8 @@ final class ItemSecrets {
     }
 
     Publication mark(Publication document) {
-        return document.with(kept.mark(format, content, document.format(), document.content()));
+        String marked = kept.mark(format, content, document.format(), document.content());
+        return document.with(Exposures.markCopies(format, content, document.format(), marked, Setting::isLogin));
     }
 
     List<DocumentText> exposed(Publication document) {

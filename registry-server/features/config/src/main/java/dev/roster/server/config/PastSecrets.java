@@ -3,6 +3,7 @@ package dev.roster.server.config;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.Exposures;
 import dev.roster.server.config.secret.MarkedValues;
@@ -191,7 +192,8 @@ public final class PastSecrets {
                 Exposures theirs = new Exposures(vault, other.secretPlace(), DocumentFormat.TEXT, "",
                         exposures.marked().stream()
                                 .map(one -> new Marked(one.property(), one.value(), deletion))
-                                .collect(Collectors.toSet()));
+                                .collect(Collectors.toSet()),
+                        Setting::isLogin);
                 if (!store(view, other, theirs, rewrite(view, view, other, theirs))) {
                     return false;
                 }
@@ -206,7 +208,7 @@ public final class PastSecrets {
         Exposures exposures = new Exposures(vault, item.secretPlace(),
                 current.map(one -> one.entry().format()).orElse(DocumentFormat.TEXT),
                 current.map(Release::content).orElse(""),
-                MarkedValues.of(view, item.secretPlace()).open(vault));
+                MarkedValues.of(view, item.secretPlace()).open(vault), Setting::isLogin);
         Set<String> seen = new HashSet<>();
         for (Release version : versions(view, item)) {
             ReleaseEntry entry = version.entry();

@@ -2,6 +2,7 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.secret.KeptSecrets;
 import dev.roster.server.config.secret.ReferenceRules;
@@ -217,9 +218,22 @@ public final class WriteRules {
 
         private Publication allowed(ItemKey item, Publication document) {
             Mistakes.requireNoNew(view, item, document);
+            if (keepsSecrets) {
+                requireNoPushedPassword(item, document);
+            }
             Publication result = (keepsSecrets ? keepingSecrets(item, document) : document).unmarked();
             result.requireAllowed(item, checks);
             return result;
+        }
+
+        /** A warning would come too late, since a push cannot be taken back. */
+        private void requireNoPushedPassword(ItemKey item, Publication document) {
+            DocumentChange change = new DocumentChange(view, item, document);
+            if (change.followsGit()) {
+                change.warnings(change.newPasswords()).stream().findFirst().ifPresent(flaw -> {
+                    throw new InvalidDocumentException(flaw, "");
+                });
+            }
         }
 
         private Publication repaired(ItemKey item, Publication document) {

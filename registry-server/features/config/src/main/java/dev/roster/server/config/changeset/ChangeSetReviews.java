@@ -87,6 +87,7 @@ public final class ChangeSetReviews {
             if (set.status() != Status.APPROVED || Approvals.suffice(view, set, rules)) {
                 requireStatus(set, Set.of(Status.IN_REVIEW), "in review");
             }
+            Optional.ofNullable(set.about().secret()).ifPresent(secret -> secret.requireCurrent(view));
             if (!rules.ownApproval()) {
                 Approvals.findAuthor(view, set, caller.name()).ifPresent(author -> {
                     throw new OwnApprovalException(key, caller.name(), author);

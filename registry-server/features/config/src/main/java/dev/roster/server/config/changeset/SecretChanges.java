@@ -87,7 +87,9 @@ public final class SecretChanges {
 
     /** Makes a change, or requests its review. */
     public SecretChanged change(Caller caller, NamespaceName namespace, SecretChangeRequest request) {
-        SecretName name = SecretName.of(namespace, request.path());
+        Action action = request.action() == null ? Action.SET : Action.valueOf(request.action().name());
+        List<String> parts = List.of(Objects.requireNonNullElse(request.path(), "").split("#", action == Action.DELETE ? 2 : 1));
+        SecretName name = SecretName.of(namespace, parts.getFirst());
         caller.require(Role.EDITOR, name.owner().place());
         if (request.sharedWith() != null) {
             // Sharing lets other applications' tokens read the value.
@@ -96,22 +98,26 @@ public final class SecretChanges {
         Publication.checkComment(request.comment());
         Emergency emergency = Emergency.of(caller, namespace, request.emergency(), 0);
         Map<String, String> values = Objects.requireNonNullElse(request.fields(), Map.of());
-        Action action = request.action() == null ? Action.SET : Action.valueOf(request.action().name());
+        if (action != Action.SET && !values.isEmpty()) {
+            throw new InvalidArgumentException("fields", null, "none with this action");
+        }
         return retrying(name, view -> {
             SecretChange change = new SecretChange(name, action,
                     Objects.requireNonNullElse(request.expectedNumber(), OwnSecret.of(view, name).number()),
-                    List.copyOf(values.keySet()), request.sharedWith());
+                    action == Action.DELETE ? parts.subList(1, parts.size()) : List.copyOf(values.keySet()), request.sharedWith());
             SecretVault.Sealed sealed = change.seal(view, vault, values);
             Decision decision = change.decide(view, vault, sealed.content(), caller.name(), clock.instant());
+            List<String> known = OwnSecret.of(view, name).fields();
+            List<String> added = decision.next().fields().stream().filter(field -> !known.contains(field)).toList();
             boolean reviewed = NamespaceRules.read(view, namespace).reviewRequired();
             if (reviewed && emergency == null) {
                 return propose(view, caller, change, sealed, request.comment())
-                        .map(set -> new SecretChanged(name.path(), change.baseNumber(), List.of(), set.key().id()));
+                        .map(set -> new SecretChanged(name.path(), change.baseNumber(), added, List.of(), set.key().id()));
             }
             Optional.ofNullable(request.comment()).ifPresent(comment -> AuditContext.note("comment", "", comment));
             return commit(releases, view, change, decision, reviewed ? emergency : null,
                     new Txn(List.of(), List.of(), List.of()))
-                            ? Optional.of(new SecretChanged(name.path(), decision.next().number(), decision.rotated().stream()
+                            ? Optional.of(new SecretChanged(name.path(), decision.next().number(), added, decision.rotated().stream()
                                     .filter(item -> caller.may(Role.READER, item.place()))
                                     .map(item -> item.name().value()).toList(), null))
                             : Optional.empty();
@@ -171,14 +177,19 @@ public final class SecretChanges {
         String field = inline.reference().field();
         retrying(name, view -> {
             OwnSecret secret = OwnSecret.of(view, name);
+            String value = inline.value(vault);
             if (secret.fields().contains(field)) {
+                // An earlier move may have set it. A field in use is not compared, or its value could be guessed.
+                if (SecretChange.usersOf(view, name, field).isEmpty() && secret.lastValue(vault, field).equals(Optional.of(value))) {
+                    return Optional.of(true);
+                }
                 throw new InvalidArgumentException("reference", inline.reference(),
-                        "a field that is not set yet. To use this one, write the reference into the item");
+                        "a field that is not set yet. " + inline.reference() + " is in use or has another value; choose another name, or write that reference into the item");
             }
             SecretChange change = new SecretChange(name, Action.SET, secret.number(), List.of(field), null);
-            String sealed = change.seal(view, vault, Map.of(field, inline.value(vault))).content();
+            String sealed = change.seal(view, vault, Map.of(field, value)).content();
             AuditContext.Act act = new AuditContext.Act(caller, "secret.set", Map.of("namespace", namespace.value()), null);
-            return Optional.of(change).filter(_ -> AuditContext.during(act, () -> commit(releases, view, change,
+            return Optional.of(true).filter(_ -> AuditContext.during(act, () -> commit(releases, view, change,
                     change.decide(view, vault, sealed, caller.name(), clock.instant()), null,
                     new Txn(List.of(), List.of(), List.of()))));
         });

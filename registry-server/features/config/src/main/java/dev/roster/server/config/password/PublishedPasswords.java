@@ -143,13 +143,13 @@ public final class PublishedPasswords {
 
     private static ItemChange change(ConfigView view, ItemKey item, long version) {
         Release release = view.getRelease(item, version);
-        List<DocumentText> passwords = passwords(release);
-        if (passwords.isEmpty() || !ReferenceRules.applyTo(item.name().value())) {
+        if (passwords(release).isEmpty() || !ReferenceRules.applyTo(item.name().value())) {
             throw new InvalidArgumentException("items", item.name(), "an item with a password in plain text");
         }
         DocumentFormat format = release.entry().format();
         return new ItemChange.Publish(item,
-                new Publication(format, PlainPasswords.mark(format, release.content(), passwords), COMMENT, false),
+                new Publication(format, PlainPasswords.markAll(item.name().value(), format, release.content()), COMMENT,
+                        false),
                 new ItemChange.Expectation.Version(version));
     }
 

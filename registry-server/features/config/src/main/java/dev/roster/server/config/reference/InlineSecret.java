@@ -13,6 +13,7 @@ import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.format.TextQuotes;
 import dev.roster.server.config.secret.DocumentSecrets;
+import dev.roster.server.config.secret.PlainPasswords;
 import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.config.secret.SecretText;
@@ -67,6 +68,7 @@ public final class InlineSecret {
                             "one of " + texts.stream().map(DocumentText::line).toList()
                                     + ", which all have this property");
         }
+        PlainPasswords.requireExact(item.name().value(), format, release.content(), texts.getFirst());
         String[] parts = Objects
                 .requireNonNullElseGet(reference, () -> defaultName(view, item, texts.getFirst().path()))
                 .replaceFirst("^\\{roster}", "").split("#", 2);

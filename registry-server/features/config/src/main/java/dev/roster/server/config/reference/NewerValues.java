@@ -81,7 +81,7 @@ public final class NewerValues {
                     .filter(secret -> secret.reaches(old.place().item())
                             && secret.equals(OwnSecret.of(present, secret.name())))
                     .ifPresent(secret -> {
-                        Optional.ofNullable(secret.open(vault).last().get(reference.field()))
+                        secret.lastValue(vault, reference.field())
                                 .ifPresent(value -> values.put(reference, value));
                         times.add(secret.changedAt());
                     }));

@@ -82,6 +82,12 @@ public record OwnSecret(SecretName name, long number, Instant changedAt, String 
         return Key.of(PREFIX + name.namespace() + '/' + name.path());
     }
 
+    /** Returns the value of a field, also if the last change has deleted it. It must never be exposed. */
+    public Optional<String> lastValue(SecretVault vault, String field) {
+        Values values = open(vault);
+        return Optional.ofNullable(values.current.getOrDefault(field, values.previous.get(field)));
+    }
+
     Values open(SecretVault vault) {
         return Values.open(vault, name, sealed);
     }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * refer to the secret, which is a rotation for their clients. Checks no access.
  *
  * @param baseNumber that of the secret which it changes
- * @param fields the names of those that it sets; the others stay
+ * @param fields the names of those that it sets or deletes; the others stay. A deletion without any deletes all.
  * @param sharedWith replaces the patterns of other items that may refer to the secret; null if they stay
  */
 public record SecretChange(SecretName name, Action action, long baseNumber, List<String> fields,
@@ -63,7 +63,9 @@ public record SecretChange(SecretName name, Action action, long baseNumber, List
             throw new InvalidArgumentException("fields", null,
                     "names of 1 to 100 letters, digits, dots, hyphens and underscores");
         }
-        if ((action == Action.SET) == (fields.isEmpty() && sharedWith == null)) {
+        if (action == Action.SET
+                ? fields.isEmpty() && sharedWith == null
+                : sharedWith != null || (action == Action.REVERT && !fields.isEmpty())) {
             throw new InvalidArgumentException("fields", null,
                     action == Action.SET ? "at least one, such as password" : "no fields and no sharedWith");
         }
@@ -94,10 +96,8 @@ public record SecretChange(SecretName name, Action action, long baseNumber, List
      * @throws ConfigException if the secret has changed meanwhile, or its state does not allow this
      */
     public Decision decide(ReadView view, SecretVault vault, String sealed, String author, Instant now) {
+        requireCurrent(view);
         OwnSecret before = OwnSecret.of(view, name);
-        if (before.number() != baseNumber) {
-            throw ConfigException.secretChanged(name.path(), before.number());
-        }
         Values values = next(before, vault, Values.open(vault, name, sealed).current());
         requireSize(values.current());
         if (before.number() == 0 && view.count(ReferenceReader.ownKeys(name.namespace())) >= MAX_SECRETS) {
@@ -115,10 +115,12 @@ public record SecretChange(SecretName name, Action action, long baseNumber, List
                 view.revision().value() + 1, null));
         List<ItemKey> rotated = new ArrayList<>();
         List<String> users = new ReferenceStatuses(view).users(name.namespace()).getOrDefault(name.path(), List.of());
-        if (action == Action.DELETE && !users.isEmpty()) {
+        List<String> losing = before.fields().stream().filter(field -> !next.fields().contains(field))
+                .flatMap(field -> usersOf(view, name, field).stream()).distinct().limit(10).toList();
+        if (!losing.isEmpty()) {
             throw new SecretStoreException(
                     "The secret " + name + " is in use. Remove its references from these items first: "
-                            + String.join(", ", users.stream().limit(10).toList()));
+                            + String.join(", ", losing));
         }
         for (ReferenceValues old : holders(view, name)) {
             ReferenceValues delivered = delivered(view, vault, old, next, values.current(), compares);
@@ -149,12 +151,19 @@ public record SecretChange(SecretName name, Action action, long baseNumber, List
             old = Values.NONE;
         }
         if (action == Action.DELETE) {
-            return new Values(Map.of(), old.current());
+            for (String field : fields) {
+                if (!before.fields().contains(field)) {
+                    throw ConfigException.noSecret(name.namespace(), name + "#" + field);
+                }
+            }
+            Map<String, String> rest = new HashMap<>(old.current());
+            rest.keySet().removeIf(field -> fields.isEmpty() || fields.contains(field));
+            return new Values(rest, old.current());
         }
         if (action == Action.REVERT && old.previous().isEmpty()) {
             throw new SecretStoreException("The secret " + name + " has no previous value");
         }
-        // No change removes a field, since an item may refer to it.
+        // Only a deletion removes a field, since an item may refer to it.
         Map<String, String> merged = new HashMap<>(old.current());
         merged.putAll(action == Action.REVERT ? old.previous() : given);
         // A repeated request must not replace the previous value by the present one.
@@ -178,6 +187,22 @@ public record SecretChange(SecretName name, Action action, long baseNumber, List
         return old.with(kept).updated(vault, view, read, _ -> true, secret.changedAt(), compares)
                 .orElseThrow(() -> new InvalidArgumentException("fields", null, "shorter values: those of item " + item
                         + " may have " + ReferenceValues.MAX_BYTES + " bytes together"));
+    }
+
+    /** Returns the items whose current or staged version refers to a field. */
+    public static List<String> usersOf(ReadView view, SecretName name, String field) {
+        return holders(view, name).stream().filter(values -> values.entries().stream()
+                .anyMatch(entry -> entry.reference().equals(name.reference(field))
+                        && ReferenceStatuses.isUsed(view, values.place(), entry)))
+                .map(values -> values.place().item()).toList();
+    }
+
+    /** Throws {@link ConfigException} if the secret has been changed since this change was made. */
+    public void requireCurrent(ReadView view) {
+        long number = OwnSecret.of(view, name).number();
+        if (number != baseNumber) {
+            throw ConfigException.secretChanged(name.path(), baseNumber, number);
+        }
     }
 
     /** Returns the values of the items that have a copy of a secret. */
@@ -218,7 +243,8 @@ public record SecretChange(SecretName name, Action action, long baseNumber, List
                                 : ", and share it with "
                                         + (sharedWith.isEmpty() ? "no other item" : String.join(", ", sharedWith)));
             case REVERT -> "Put back the previous value of the secret " + name;
-            case DELETE -> "Delete the secret " + name;
+            case DELETE ->
+                "Delete " + (fields.isEmpty() ? "" : String.join(", ", fields) + " of ") + "the secret " + name;
         };
     }
 }

@@ -22,15 +22,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the plain values in an item's earlier texts that later ones have made secret, and encrypts them. A value is exposed if it
- * stands at a property that became a secret or a reference, or contains such a value or a new secret. What the item still shows
- * is no secret. Holds plaintext; not thread-safe.
+ * stands at a property that became a secret or a reference, or contains such a value or a new secret. A short value or an
+ * ordinary word is no secret where the item still shows it. Holds plaintext; not thread-safe.
  */
 public final class Exposures {
 
@@ -40,9 +42,12 @@ public final class Exposures {
     /** A shorter value is found by chance in any XML or plain text. */
     private static final int MIN_TEXT_CHARACTERS = 4;
 
+    private static final Pattern COMMENT = Pattern.compile("(?m)(?:^\\s*+[#!]|\\s#).*$");
+
     private final SecretVault vault;
     private final SecretPlace place;
     private final Stored current;
+    private final Predicate<String> isLogin;
     private final Map<Slot, Set<String>> visible = new HashMap<>();
     private final Map<String, Long> secretSince = new HashMap<>();
     private final Map<Stored, Long> secretTexts = new LinkedHashMap<>();
@@ -57,8 +62,11 @@ public final class Exposures {
      * Starts with the values that are known to be secret.
      *
      * @param content the item's current text; empty if it is deleted
+     * @param isLogin as for {@link #markCopies}
      */
-    public Exposures(SecretVault vault, SecretPlace place, DocumentFormat format, String content, Set<Marked> known) {
+    public Exposures(SecretVault vault, SecretPlace place, DocumentFormat format, String content, Set<Marked> known,
+            Predicate<String> isLogin) {
+        this.isLogin = isLogin;
         this.vault = vault;
         this.place = place;
         this.current = new Stored(format, content, false);
@@ -78,6 +86,67 @@ public final class Exposures {
         return SecretVault.isMarkedUp(format)
                 ? format != oldFormat || count(format, content) > count(oldFormat, old)
                 : !mayHaveSecrets(old) || !secretSlots(oldFormat, old).containsAll(secretSlots(format, content));
+    }
+
+    /**
+     * Returns the next text of an item with the copies of its new secrets marked, such as a URL with the password in it, and removed
+     * from comments. Only values that the author has written or can read are compared.
+     *
+     * @param isLogin whether a property names a user, as a database or a host often does too
+     */
+    public static String markCopies(DocumentFormat oldFormat, String old, DocumentFormat format, String content,
+            Predicate<String> isLogin) {
+        if (!content.contains(SecretText.MARK) && (!SecretReference.mayBeIn(content) || content.equals(old))) {
+            return content;
+        }
+        Map<Slot, String> before = new HashMap<>();
+        slots(oldFormat, old).forEach((property, slot) -> before.put(slot, property.value()));
+        Set<String> values = new HashSet<>();
+        slots(format, content).forEach((property, slot) -> {
+            String was = before.getOrDefault(slot, "");
+            boolean isMarked = property.value().startsWith(SecretText.MARK);
+            String value = isMarked ? property.value().substring(SecretText.MARK.length()) : "";
+            if ((isMarked || isSecret(property.value())) && !isLogin.test(slot.name())) {
+                // A copy of a value that was secret before has been left there on purpose.
+                values.add(isSecret(was) && old.contains(value) ? "" : value);
+                values.add(SecretText.exposes(was) ? was : "");
+            }
+        });
+        values.removeIf(value -> !isDistinct(value));
+        if (values.isEmpty()) {
+            return content;
+        }
+        SecretSearch search = new SecretSearch(values, "");
+        Predicate<String> isCopy = value -> SecretText.exposes(value) && search.isIn(value);
+        String text = withoutAnchors(content, DocumentTexts.find(format, content, isCopy).texts());
+        return inComments(format,
+                KeptSecrets.rewrite(format, text, DocumentTexts.find(format, text, isCopy).texts(),
+                        value -> SecretText.MARK + value),
+                comment -> values.stream().reduce(comment, (rest, value) -> rest.replace(value, REMOVED)));
+    }
+
+    /** Returns whether a value is unlikely to occur by chance. A password such as {@code postgres} is an ordinary word too. */
+    private static boolean isDistinct(String value) {
+        return value.length() >= SecretSearch.MIN_CHARACTERS && !value.matches("[a-z]+");
+    }
+
+    /** Changes the comments of a text, but nothing that only looks like one inside a value. */
+    private static String inComments(DocumentFormat format, String content, UnaryOperator<String> change) {
+        List<DocumentText> values = DocumentTexts.find(format, content, _ -> true).texts().stream()
+                .filter(DocumentText::hasPlace).toList();
+        StringBuilder result = new StringBuilder();
+        int at = 0;
+        for (DocumentText value : Stream
+                .concat(values.stream(), Stream.of(new DocumentText("", "", content.length(), content.length(), 0, 0)))
+                .toList()) {
+            if (value.start() >= at) {
+                result.append(COMMENT.matcher(content.substring(at, value.start()))
+                        .replaceAll(comment -> Matcher.quoteReplacement(change.apply(comment.group()))))
+                        .append(content, value.start(), value.end());
+                at = value.end();
+            }
+        }
+        return result.toString();
     }
 
     /** Returns false if a text certainly has no encrypted secret and no reference. */
@@ -187,13 +256,14 @@ public final class Exposures {
             return concealInText(view, values, format, content);
         }
         SecretSearch search = search(values);
+        SecretSearch distinct = search(values.stream().filter(this::isCopied).toList());
         Set<List<String>> pairs = values.stream().map(one -> List.of(one.property(), one.value()))
                 .collect(Collectors.toSet());
         Map<Property, Slot> slots = slots(format, content);
         DocumentTexts.Selector exposed = (document, path, value) -> SecretText.exposes(value)
                 && (search.isIn(value) || pairs.contains(List.of(identity(path), value)))
-                && !Optional.ofNullable(slots.get(new Property(document, path, value))).map(visible::get)
-                        .orElse(Set.of()).contains(value);
+                && (distinct.isIn(value) || !Optional.ofNullable(slots.get(new Property(document, path, value)))
+                        .map(visible::get).orElse(Set.of()).contains(value));
         List<DocumentText> texts = slots.isEmpty() ? List.of() : DocumentTexts.select(format, content, exposed).texts();
         String text = content;
         if (!texts.stream().allMatch(DocumentText::hasPlace)) {
@@ -210,10 +280,12 @@ public final class Exposures {
             texts = DocumentTexts.select(format, text, exposed).texts().stream().filter(DocumentText::hasPlace)
                     .toList();
         }
-        return SecretVault
-                .replace(text, texts, one -> TextQuotes.quote(format, encrypted(view, values, one.path(), one.value())))
-                .transform(rest -> Pattern.compile("(?m)(?:^\\s*[#!]|\\s#).*$").matcher(rest)
-                        .replaceAll(comment -> Matcher.quoteReplacement(concealInComment(version, comment.group()))));
+        String written = text;
+        String sealed = SecretVault.replace(text, texts, one -> TextQuotes.quote(format,
+                encrypted(view, values, one.path(), one.value(), SecretText.asWritten(format, written, one))));
+        return slots.isEmpty() || !search.isIn(sealed)
+                ? sealed
+                : inComments(format, sealed, comment -> concealInComment(version, comment));
     }
 
     /** Returns a comment without the values. */
@@ -235,7 +307,8 @@ public final class Exposures {
             String written = TextQuotes.quote(format, one.value());
             if (one.value().length() >= MIN_TEXT_CHARACTERS && !shown.contains(written)) {
                 text = KeptTextSecrets.outsideMarkers(text, part -> part.contains(written)
-                        ? part.replace(written, encrypted(view, List.of(one), "", one.value()) + SecretText.TOKEN_END)
+                        ? part.replace(written,
+                                encrypted(view, List.of(one), "", one.value(), one.value()) + SecretText.TOKEN_END)
                         : part);
             }
         }
@@ -243,7 +316,7 @@ public final class Exposures {
     }
 
     /** A YAML secret cannot have an anchor or a tag, so the value is written out, also wherever an alias has it. */
-    private static String withoutAnchors(String content, List<DocumentText> texts) {
+    static String withoutAnchors(String content, List<DocumentText> texts) {
         String text = content;
         for (String value : texts.stream().filter(one -> !one.hasPlace()).map(DocumentText::value).distinct()
                 .toList()) {
@@ -259,17 +332,26 @@ public final class Exposures {
         return text;
     }
 
-    private String encrypted(ReadView view, List<Marked> values, String path, String value) {
+    private String encrypted(ReadView view, List<Marked> values, String path, String value, String written) {
         values.stream().filter(one -> value.contains(one.value())).forEach(found::add);
-        return tokens.computeIfAbsent(List.of(path, value), _ -> {
-            SecretVault.Sealed sealed = vault.encrypt(view, place, path, value);
+        return tokens.computeIfAbsent(List.of(path, written), _ -> {
+            SecretVault.Sealed sealed = vault.encrypt(view, place, path, written);
             compares.addAll(sealed.compares());
             return sealed.content();
         });
     }
 
     private SecretSearch search(List<Marked> values) {
-        return new SecretSearch(values.stream().map(Marked::value).collect(Collectors.toSet()), current.content());
+        String shown = SecretText.mask(current.content());
+        return new SecretSearch(
+                values.stream().filter(one -> isCopied(one) || !shown.contains(one.value())).map(Marked::value)
+                        .collect(Collectors.toSet()),
+                "");
+    }
+
+    /** Returns whether a value counts as a secret even where the item still shows it. */
+    private boolean isCopied(Marked one) {
+        return isDistinct(one.value()) && !isLogin.test(one.property());
     }
 
     private static String identity(String path) {

@@ -59,7 +59,8 @@ final class KeptTextSecrets {
         String before = version.substring(version.lastIndexOf('\n', secret.start()) + 1, secret.start()).stripLeading();
         String after = version.substring(secret.end()).lines().findFirst().orElse("").stripTrailing();
         if (secret.value().equals(version.strip())) {
-            boolean stillSecret = stored.isBlank() || SecretText.tokens(stored).contains(stored.strip())
+            boolean stillSecret = stored.isBlank()
+                    || SecretText.mask(stored).strip().equals(SecretText.MASK + SecretText.TOKEN_END)
                     || (holder.overridesPlain() && !text.strip().equals(stored.strip()));
             return stillSecret && isUnmarked(text) && !text.isBlank()
                     ? marked(text.stripTrailing()) + text.substring(text.stripTrailing().length())

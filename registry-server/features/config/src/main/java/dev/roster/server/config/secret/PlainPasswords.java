@@ -1,5 +1,6 @@
 package dev.roster.server.config.secret;
 
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
@@ -8,12 +9,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Recognizes unencrypted passwords and keys by the names of their properties. XML and plain text have none. */
+/** Recognizes unencrypted passwords and keys by the names of their properties, or inside a URL or connection string. XML and plain text have none. */
 public final class PlainPasswords {
-    /** Every {@link #NAME} has one of these, so other documents need not be parsed. */
-    private static final List<String> WORDS = List.of("pass", "pwd", "secret", "key", "token");
+    /** Every {@link #NAME} and {@link #EMBEDDED} password has one of these, so other documents need not be parsed. */
+    private static final List<String> WORDS = List.of("pass", "pwd", "secret", "key", "token", "@");
     private static final Pattern NAME = Pattern.compile("(?:pass(?:words?|wd|phrase)|pwd|secret|token"
             + "|(?:api|secret|private|secretaccess|signing|encryption)keys?)$");
+    /** After a URL's user, or as a parameter of a JDBC URL, a connection string or a JAAS configuration. */
+    private static final Pattern EMBEDDED = Pattern
+            .compile(
+                    "(?i)://[^\\s/:@]*+:(?![$#]?\\{)[^\\s/@]++@|[?&;\\s](?:password|pwd)=[\"']?+(?![$#]?\\{)[^\\s&;\"']");
+
     private static final Pattern INDEXES = Pattern.compile("(?:\\.\\d{1,9}){1,9}$");
     /** A placeholder or expression, or a value that another tool has encrypted or hashed. */
     private static final Pattern INDIRECT = Pattern.compile("[$#]\\{|^\\{\\{|^@[\\w.-]+@$|^ENC\\(|^\\$2[aby]\\$"
@@ -33,6 +39,9 @@ public final class PlainPasswords {
     }
 
     private static boolean isOne(String path, String value) {
+        if (SecretText.exposes(value) && EMBEDDED.matcher(value).find()) {
+            return true;
+        }
         String name = SpringName.of(path).path();
         return NAME.matcher(lastPart(name)).find() && isLiteral(value) && !SETTING.matcher(value).matches()
                 && !name.startsWith("logging.level.") && !(name.endsWith("token") && NUMBER.matcher(value).matches());
@@ -49,8 +58,28 @@ public final class PlainPasswords {
         return list.substring(list.lastIndexOf('.') + 1);
     }
 
-    /** Returns a document with the marker of a secret before some of its values. */
+    /** Returns a document with the marker of a secret before some of its values, as they are written. */
     public static String mark(DocumentFormat format, String content, List<DocumentText> passwords) {
-        return KeptSecrets.rewrite(format, content, passwords, value -> SecretText.MARK + value);
+        return KeptSecrets.rewrite(format, content, passwords.stream().map(one -> new DocumentText(one.path(),
+                SecretText.asWritten(format, content, one), one.start(), one.end(), one.line(), one.column())).toList(),
+                value -> SecretText.MARK + value);
+    }
+
+    /** Returns a published document with all its plain passwords marked, so that clients get the same values. */
+    public static String markAll(String item, DocumentFormat format, String content) {
+        String text = Exposures.withoutAnchors(content, find(format, content));
+        List<DocumentText> passwords = find(format, text);
+        passwords.forEach(password -> requireExact(item, format, text, password));
+        return mark(format, text, passwords);
+    }
+
+    /** Rejects a value that would change for some clients if it were encrypted. */
+    public static void requireExact(String item, DocumentFormat format, String content, DocumentText value) {
+        if (!value.hasPlace() || !SecretText.asWritten(format, content, value).equals(value.value())) {
+            throw new InvalidArgumentException("items", item, value.hasPlace()
+                    ? "quotes around " + value.path() + " in " + item + ", line " + value.line()
+                            + ", because Spring reads it as another value than is written"
+                    : "no anchor or tag before " + value.path() + " in " + item);
+        }
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
 final class SecretSearch {
 
     /** A shorter value is found by chance in the URLs and comments of a document. */
-    private static final int MIN_CHARACTERS = 8;
+    static final int MIN_CHARACTERS = 8;
 
     private final Map<String, List<String>> byBeginning = new HashMap<>();
 

@@ -1,5 +1,7 @@
 package dev.roster.server.config.secret;
 
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.format.ReferenceMarker;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -40,6 +42,14 @@ public final class SecretText {
     /** Returns a property's new value, marked if the old one is a secret. */
     public static String replacing(@Nullable String old, String value) {
         return old != null && (hasToken(old) || old.startsWith(MARK)) && exposes(value) ? MARK + value : value;
+    }
+
+    /** Returns a value as it is written. That differs for a number without quotes: Spring reads {@code 0123} in YAML as 83. */
+    public static String asWritten(DocumentFormat format, String content, DocumentText text) {
+        String span = text.hasPlace() && format != DocumentFormat.PROPERTIES
+                ? content.substring(text.start(), text.end())
+                : "";
+        return span.matches("[\\w+.:-]+") ? span : text.value();
     }
 
     /** Returns whether a text may have a secret, encrypted or not. */

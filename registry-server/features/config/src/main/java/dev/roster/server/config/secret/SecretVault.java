@@ -279,8 +279,12 @@ public final class SecretVault {
         try {
             return token.decrypt(keys.bytes(place.namespace(), token.key()), place, text.path());
         } catch (SecretUnreadableException | MasterKeyUnavailableException e) {
-            MisplacedSecretException refused = flaw(place, content, text.start(),
-                    "found an encrypted secret that was not encrypted for this property, or by a key that is gone");
+            MisplacedSecretException refused = new MisplacedSecretException(place, DocumentError.at(content,
+                    text.start(),
+                    "found an encrypted secret that was not encrypted for this property, or by a key that is gone",
+                    "its value again, after " + SecretText.MARK
+                            + ". An encrypted one works only in the namespace, item and"
+                            + " property that it was read from (secrets=cipher)"));
             refused.initCause(e);
             throw refused;
         }

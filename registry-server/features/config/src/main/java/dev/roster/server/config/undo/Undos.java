@@ -19,6 +19,7 @@ import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.reference.SecretChange;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.ApplicationItems;
@@ -66,6 +67,12 @@ public final class Undos {
     public Undone revert(Caller caller, ChangeSetKey key, UndoOptions options) {
         return undo(caller, key.namespace(), "Revert change set " + key.id(), options, (_, plan) -> {
             ChangeSet set = changeSets.get(caller, key);
+            SecretChange secret = set.about().secret();
+            if (secret != null) {
+                throw new InvalidArgumentException("changeSet", key.id(),
+                        "one that has changed items. To put back the previous value of "
+                                + secret.name() + ", use 'roster secrets revert' or the console's page of secrets");
+            }
             if (set.published().isEmpty()) {
                 throw new InvalidArgumentException("changeSet", key.id(), "one that has published something");
             }
