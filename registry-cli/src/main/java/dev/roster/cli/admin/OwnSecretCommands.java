@@ -17,6 +17,7 @@ import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.PublishOptions;
 import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.WaitOptions;
+import java.io.Console;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -115,10 +116,12 @@ final class OwnSecretCommands {
             return System.console() != null;
         }
 
+        @SuppressWarnings("SystemConsoleNull")
         private static String read(Terminal terminal, String field) throws IOException, Refused {
-            String value = !hasConsole()
+            Console console = System.console();
+            String value = console == null
                     ? DocumentOptions.inputValue(terminal)
-                    : new String(Objects.requireNonNullElse(System.console().readPassword("Value of %s: ", field),
+                    : new String(Objects.requireNonNullElse(console.readPassword("Value of %s: ", field),
                             new char[0]));
             if (value.isEmpty()) {
                 throw new Refused(

@@ -111,7 +111,7 @@ class PropertyTablePagesTest extends ConsoleTest {
     void neverShowsASecretAndKeepsItUnlessANewOneIsTyped() {
         store("yaml", "password: '{secret}hunter2'\ntoken: open\n");
         openTable();
-        assertThat(cells()).containsExactly("password|secret|", "token|open|");
+        assertThat(cells()).containsExactly("password|secret Move to store…|", "token|open|");
         String stored = read("/configs/orders?secrets=cipher").path("content").asString().lines().toList().getFirst();
 
         edit("0:password", Map.of("note", "rotated yearly"));

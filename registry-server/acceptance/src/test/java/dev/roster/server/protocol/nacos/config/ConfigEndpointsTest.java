@@ -334,7 +334,7 @@ class ConfigEndpointsTest extends ServerTest {
         useToken("\"role\": \"editor\"");
         publish("a: 1", "");
         String md5 = call("GET", V1, "").headers().firstValue("Content-MD5").orElseThrow();
-        publish("a: '{secret}2'", "");
+        publish("b: '{secret}2'", "");
         assertThat(at(call("GET", V1 + "/listener", ""), "/lisentersGroupkeyStatus/127.0.0.1")).isEqualTo(md5);
 
         useToken("\"role\": \"reader\", \"secrets\": true");
