@@ -44,14 +44,17 @@ final class ConfigEncryptCommand extends ApiCommand {
                 items.isEmpty() ? null : String.join(",", items)), PlainPasswordList.class);
         String more = found.complete() ? "" : " There may be more: run this again.";
         if (found.items().isEmpty()) {
-            return Result.of(found, "No password in plain text was found." + more);
+            return Result.of(found,
+                    "No password in plain text was found in the current versions, by the names of their properties."
+                            + more);
         }
         List<String> readers = readers(Objects.requireNonNull(found.readers()));
         Table table = new Table("ITEM", "VERSION", "IN PLAIN TEXT");
         found.items().forEach(one -> table.add(one.name(), one.version(), String.join(", ", one.properties())));
         String report = table.toString().stripTrailing() + "\n"
                 + (readers.isEmpty()
-                        ? "Every other token that reads these items may read secrets." + more
+                        ? "Every other token that reads these items may read secrets. Programs that sign in with a password are not checked."
+                                + more
                         : "These could not read the passwords once they are encrypted:\n  "
                                 + String.join("\n  ", readers) + (more.isEmpty() ? "" : "\n" + more.strip()));
         if (preview) {
@@ -61,7 +64,8 @@ final class ConfigEncryptCommand extends ApiCommand {
         // In a namespace that follows Git, the server says what to do instead.
         if (!readers.isEmpty() && !force && !found.followsGit()) {
             throw new Refused("Nothing was changed. Give each application a token from '"
-                    + api.here("app NAME --secrets") + "' and revoke its old one, or add --force.");
+                    + api.here("app NAME --secrets")
+                    + "' and revoke its old one, or add --force. An application of another namespace cannot read secrets here.");
         }
         EncryptedPasswords result = api.ask(api.post("/plain-passwords/encrypt").body(new EncryptPasswordsRequest(
                 found.items().stream().map(one -> new ItemVersion(one.name(), one.version())).toList())),

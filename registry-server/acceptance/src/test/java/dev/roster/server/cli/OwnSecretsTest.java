@@ -129,15 +129,17 @@ class OwnSecretsTest extends CommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"config encrypt orders --force", "secrets move orders mail.password",
+    @ValueSource(strings = {"config encrypt orders --force",
             "config set orders mail.password=Shared-pass-1 --secret"})
     void theCopiesOfAPasswordAreHiddenWithIt(String command) {
-        long plain = admin().publish("orders", "yaml",
+        admin().publish("orders", "yaml", "mail.password: Earlier-pass-1\n");
+        long plain = admin().publish("orders", "yaml", "# before: Earlier-pass-1\n" +
                 "# db: Shared-pass-1\nmail:\n  password: Shared-pass-1\n  login: ann/Shared-pass-1\n");
+        assertThat(roster(1, "secrets move orders mail.password")).contains("may lack the right");
         roster(0, command);
 
         assertThat(admin().content("orders") + admin().read("/configs/orders/versions/" + plain))
-                .doesNotContain("Shared-pass-1");
+                .doesNotContain("Shared-pass-1", "Earlier-pass-1");
         assertThat(application.content("orders")).contains("# db: (secret)", "ann/Shared-pass-1");
     }
 
@@ -150,7 +152,7 @@ class OwnSecretsTest extends CommandTest {
         assertThat(application.content("orders")).contains("password: \"anchored\"", "b: \"anchored\"",
                 "ann:embedded@");
 
-        long octal = admin().publish("billing", "yaml", "db.password: 0123456\n");
+        long octal = admin().publish("billing", "yaml", "db.password: 0123456\nkey: '{secret}k'\n");
         for (String command : List.of("config encrypt billing --force", "secrets move billing db.password")) {
             assertThat(roster(1, command)).contains("quotes around db.password in billing, line 1");
         }
@@ -158,6 +160,18 @@ class OwnSecretsTest extends CommandTest {
         assertThat(admin().read("/configs/billing/versions/" + octal).toString()).doesNotContain("0123456\\");
         assertThat(application.read("/configs/billing/versions/" + octal).get("content").asString())
                 .contains("\"0123456\"");
+    }
+
+    @Test
+    void aRollbackPastTheEncryptionBringsBackTheRestOfAList() {
+        String text = "sources:\n- url: %s\n  password: List-pass-1\n";
+        long good = admin().publish("orders", "yaml", text.formatted("good"));
+        admin().publish("orders", "yaml", text.formatted("broken"));
+        roster(0, "config encrypt orders --force");
+        admin().ok("POST", "/configs/orders/rollback", "{'toVersion': " + good + "}");
+
+        assertThat(application.content("orders")).contains("url: good", "List-pass-1");
+        assertThat(admin().content("orders")).doesNotContain("List-pass-1");
     }
 
     @Test

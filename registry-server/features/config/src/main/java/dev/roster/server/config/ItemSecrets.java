@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@link KeptSecrets} to an item as it is stored. */
@@ -34,6 +36,7 @@ final class ItemSecrets {
 
     private final KeptSecrets kept;
     private final @Nullable KeptReferences references;
+    private final Supplier<Stream<KeptSecrets.Stored>> history;
     private final DocumentFormat format;
     private final String content;
 
@@ -41,6 +44,8 @@ final class ItemSecrets {
     ItemSecrets(ReadView view, SecretVault vault, ItemKey item, boolean readsSecrets) {
         // These reads need no preconditions: the transaction already fails if the item gets another version.
         ConfigView items = new ConfigView(RecordingView.covered(view));
+        this.history = () -> new ItemHistory(items, item).releases()
+                .map(one -> new KeptSecrets.Stored(one.entry().format(), one.content(), false));
         Optional<Release> current = items.findRelease(item);
         this.format = current.map(release -> release.entry().format()).orElse(DocumentFormat.TEXT);
         this.content = current.map(Release::content).orElse("");
@@ -66,9 +71,7 @@ final class ItemSecrets {
                 ? null
                 : new KeptReferences(item.secretPlace(), new KeptSecrets.Stored(format, content, false), values,
                         distinct,
-                        new ItemHistory(items, item).releases().limit(RECENT_VERSIONS)
-                                .map(one -> new KeptSecrets.Stored(one.entry().format(), one.content(), false))
-                                .toList());
+                        history.get().limit(RECENT_VERSIONS).toList());
         this.kept = new KeptSecrets(vault, item.secretPlace(), readsSecrets, earlier,
                 distinct.keySet());
     }
@@ -109,7 +112,10 @@ final class ItemSecrets {
 
     Publication mark(Publication document) {
         String marked = kept.mark(format, content, document.format(), document.content());
-        return document.with(Exposures.markCopies(format, content, document.format(), marked, Setting::isLogin));
+        return document.with(!Exposures.mayHaveSecrets(marked)
+                ? marked
+                : new Exposures(kept.vault(), kept.place(), document.format(), marked, Set.of(), Setting::isLogin)
+                        .markCopies(new KeptSecrets.Stored(format, content, false), history));
     }
 
     List<DocumentText> exposed(Publication document) {

@@ -68,6 +68,11 @@ public final class InlineSecret {
                             "one of " + texts.stream().map(DocumentText::line).toList()
                                     + ", which all have this property");
         }
+        if (!release.hasSecrets()) {
+            throw new InvalidArgumentException("property", property, "a secret. " + item.name()
+                    + " has none yet, so its clients may lack the right to read them. Encrypt the value first; 'roster config encrypt "
+                    + item.name() + "' names those clients");
+        }
         PlainPasswords.requireExact(item.name().value(), format, release.content(), texts.getFirst());
         String[] parts = Objects
                 .requireNonNullElseGet(reference, () -> defaultName(view, item, texts.getFirst().path()))

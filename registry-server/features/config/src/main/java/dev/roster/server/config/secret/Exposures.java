@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -55,14 +56,14 @@ public final class Exposures {
     private final Set<Marked> found = new LinkedHashSet<>();
     private final Set<Compare> compares = new LinkedHashSet<>();
 
-    /** Equal texts stay equal, as undo and the detection of repeated publications expect. */
+    /** A value that has not changed gets one token in all versions, so that rollback, undo and comparisons see no change. */
     private final Map<List<String>, String> tokens = new HashMap<>();
 
     /**
      * Starts with the values that are known to be secret.
      *
      * @param content the item's current text; empty if it is deleted
-     * @param isLogin as for {@link #markCopies}
+     * @param isLogin whether a property names a user, as a database or a host often does too
      */
     public Exposures(SecretVault vault, SecretPlace place, DocumentFormat format, String content, Set<Marked> known,
             Predicate<String> isLogin) {
@@ -89,30 +90,29 @@ public final class Exposures {
     }
 
     /**
-     * Returns the next text of an item with the copies of its new secrets marked, such as a URL with the password in it, and removed
-     * from comments. Only values that the author has written or can read are compared.
+     * Returns the text that this was created with, as an item's next version: the copies of exposed values are marked, such as a
+     * URL with the password in it, and removed from comments. These are the values that its earlier versions are about to lose.
+     * Only values that the author has written or can read are compared.
      *
-     * @param isLogin whether a property names a user, as a database or a host often does too
+     * @param history the item's versions, which are read only if a property becomes secret
      */
-    public static String markCopies(DocumentFormat oldFormat, String old, DocumentFormat format, String content,
-            Predicate<String> isLogin) {
-        if (!content.contains(SecretText.MARK) && (!SecretReference.mayBeIn(content) || content.equals(old))) {
-            return content;
+    public String markCopies(Stored previous, Supplier<Stream<Stored>> history) {
+        DocumentFormat format = current.format();
+        String content = current.content();
+        if (marksMore(previous.format(), previous.content(), format, content)) {
+            markedBy(Long.MAX_VALUE, format, content, _ -> false);
+            history.get().forEach(old -> search(0, old.format(), old.content()));
         }
-        Map<Slot, String> before = new HashMap<>();
-        slots(oldFormat, old).forEach((property, slot) -> before.put(slot, property.value()));
-        Set<String> values = new HashSet<>();
-        slots(format, content).forEach((property, slot) -> {
-            String was = before.getOrDefault(slot, "");
-            boolean isMarked = property.value().startsWith(SecretText.MARK);
-            String value = isMarked ? property.value().substring(SecretText.MARK.length()) : "";
-            if ((isMarked || isSecret(property.value())) && !isLogin.test(slot.name())) {
-                // A copy of a value that was secret before has been left there on purpose.
-                values.add(isSecret(was) && old.contains(value) ? "" : value);
-                values.add(SecretText.exposes(was) ? was : "");
+        slots(format, content.contains(SecretText.MARK) ? content : "").forEach((property, slot) -> {
+            String value = property.value().substring(Math.min(property.value().length(), SecretText.MARK.length()));
+            // A value that the previous version shows is either found above, or was left beside its secret on purpose.
+            if (property.value().startsWith(SecretText.MARK) && (!previous.content().contains(value)
+                    || !secretSlots(previous.format(), previous.content()).contains(slot))) {
+                marked.add(new Marked(slot.name(), value, Long.MAX_VALUE));
             }
         });
-        values.removeIf(value -> !isDistinct(value));
+        Set<String> values = marked.stream().filter(one -> isCopied(one) && !SecretVault.isMarkedUp(format))
+                .map(Marked::value).collect(Collectors.toSet());
         if (values.isEmpty()) {
             return content;
         }
@@ -149,9 +149,9 @@ public final class Exposures {
         return result.toString();
     }
 
-    /** Returns false if a text certainly has no encrypted secret and no reference. */
+    /** Returns false if a text certainly has no secret and no reference. */
     public static boolean mayHaveSecrets(String content) {
-        return SecretText.hasToken(content) || SecretReference.mayBeIn(content);
+        return SecretText.hasToken(content) || content.contains(SecretText.MARK) || SecretReference.mayBeIn(content);
     }
 
     private static int count(DocumentFormat format, String content) {
@@ -164,7 +164,7 @@ public final class Exposures {
     }
 
     private static boolean isSecret(String value) {
-        return SecretText.hasToken(value)
+        return SecretText.hasToken(value) || value.startsWith(SecretText.MARK)
                 || SecretReference.parse(value).filter(one -> !one.isOwn() || !one.field().isEmpty()).isPresent();
     }
 
@@ -197,7 +197,10 @@ public final class Exposures {
             String token = SecretVault.inner(text);
             if (isNew.test(token)) {
                 vault.reveal(place, text.path(), token)
-                        .ifPresent(value -> marked.add(new Marked(identity(text.path()), value, version)));
+                        .ifPresent(value -> {
+                            marked.add(new Marked(identity(text.path()), value, version));
+                            tokens.put(List.of(text.path(), value), token);
+                        });
             }
         }
     }

@@ -12,13 +12,14 @@ import java.util.regex.Pattern;
 /** Recognizes unencrypted passwords and keys by the names of their properties, or inside a URL or connection string. XML and plain text have none. */
 public final class PlainPasswords {
     /** Every {@link #NAME} and {@link #EMBEDDED} password has one of these, so other documents need not be parsed. */
-    private static final List<String> WORDS = List.of("pass", "pwd", "secret", "key", "token", "@");
-    private static final Pattern NAME = Pattern.compile("(?:pass(?:words?|wd|phrase)|pwd|secret|token"
-            + "|(?:api|secret|private|secretaccess|signing|encryption)keys?)$");
-    /** After a URL's user, or as a parameter of a JDBC URL, a connection string or a JAAS configuration. */
+    private static final List<String> WORDS = List.of("pass", "pwd", "secret", "key", "token", "@", "bearer");
+    private static final Pattern NAME = Pattern.compile("(?:^pass|pass(?:words?|wd|phrase)|pwd|secret|token"
+            + "|(?:api|secret|private|secretaccess|signing|encryption|account)keys?)$");
+    /** After a URL's user, as a bearer token, or as a parameter of a JDBC URL, a connection string or a JAAS configuration. */
     private static final Pattern EMBEDDED = Pattern
             .compile(
-                    "(?i)://[^\\s/:@]*+:(?![$#]?\\{)[^\\s/@]++@|[?&;\\s](?:password|pwd)=[\"']?+(?![$#]?\\{)[^\\s&;\"']");
+                    "(?i)://[^\\s/:@]*+:(?![$#]?\\{)[^\\s/@]++@|^jdbc:oracle:\\w++:\\w++/(?![$#]?\\{)[^\\s@]++@|^Bearer [\\w.~+/=-]{16,}$"
+                            + "|[?&;\\s](?:password|pwd)=[\"']?+(?![$#]?\\{)[^\\s&;\"']");
 
     private static final Pattern INDEXES = Pattern.compile("(?:\\.\\d{1,9}){1,9}$");
     /** A placeholder or expression, or a value that another tool has encrypted or hashed. */
