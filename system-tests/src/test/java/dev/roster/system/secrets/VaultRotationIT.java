@@ -164,7 +164,7 @@ class VaultRotationIT {
             bed.awaitDelivered(password);
             ledger.start();
             awaitQueries(ledger);
-            assertThat(ledger.output()).contains("starts with the last good copy");
+            assertThat(ledger.output()).contains("starts with what other instances have run");
             assertNoneFailed(ledger);
         }
     }

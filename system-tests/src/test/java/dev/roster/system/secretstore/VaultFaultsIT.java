@@ -125,10 +125,14 @@ class VaultFaultsIT {
         cluster.awaitLeader().kill();
         awaitLaggingReads();
         assertThat(delivered("lag")).contains("rotated");
-        assertThat(catchThrowable(() -> publish(api(), "lag", "billing"))).hasMessageContaining("older version");
+        // A client of all members would try the killed one too, and might report that failure.
+        try (RosterClient client = cluster.clientOf(List.of(cluster.awaitLeader().address()))) {
+            assertThat(catchThrowable(() -> publish(client.api(), "lag", "billing")))
+                    .hasMessageContaining("older version");
 
-        lagging = false;
-        publish(api(), "lag", "billing");
+            lagging = false;
+            publish(client.api(), "lag", "billing");
+        }
     }
 
     @Test
