@@ -172,7 +172,7 @@ class PlantedPasswordsIT {
                 return value != null && outsider.call("POST", here + "/secret-moves",
                         Map.of("item", item, "property", property, "reference", secret + "#value")).isOk()
                         && stored.put(environment + " {roster}" + secret + "#value", value) == null
-                        && mark(value, environment);
+                        && (!isPlain || mark(value, environment));
             }
             case ROTATE -> {
                 // A secret of the other environment gets a value here too, so that its reference can be promoted.
