@@ -17,6 +17,7 @@ import dev.roster.server.config.git.GitSources;
 import dev.roster.server.config.gray.GrayChanges;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.reference.NewerValues;
+import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.registry.LiveInstances;
@@ -75,6 +76,7 @@ public final class RestoreRules implements Restoration.Rules {
         LiveInstances.keep(store, next.view(), next.present(), next.now(), next::forEach);
         ReadView backup = next.view();
         if (next.isOwn()) {
+            next.forEach(backup, KeyRotation.STATES, KeyRotation::restart);
             // Drafts and credentials that stay may need a newer data key, and the master key may have been rotated.
             next.forEach(next.present(), SecretVault.DATA_KEYS,
                     key -> backup.find(key.key()).isEmpty() || vault.canUnwrap(key)

@@ -24,10 +24,14 @@ import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.Txn;
 import dev.roster.server.store.Watch;
 import dev.roster.server.store.Watch.WatchListener;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -105,6 +109,34 @@ class KeyRotationTest {
         ConfigView view = new ConfigView(local.store.view());
         assertThat(view.getRelease(ITEM, 2L).content()).doesNotContain(first)
                 .startsWith(view.getRelease(ITEM, 1L).content());
+    }
+
+    @Test
+    void aRestoredRotationDeletesNoKeyOfADraftThatHasStayed() {
+        // One round passes all four kinds, and the next one would delete the old keys.
+        KeyRotation slow = new KeyRotation(local.store, vault, wrapping,
+                List.of(new SealedVersions(), new SealedDrafts(), new SealedVersions(), new SealedVersions()),
+                local.clock);
+        ChangeSet set = sets.create(EDITOR, NAMESPACE, new About("t", null));
+        sets.saveDraft(EDITOR, set.key(), set.number(), new ItemChange.Publish(ITEM,
+                new Publication(DocumentFormat.PROPERTIES, "p={secret}draft", null), new Expectation.Absent()));
+        slow.rotate(ADMIN, NAMESPACE);
+        slow.round();
+        KeyValue state = local.store.view().read(KeyRotation.STATES, 1).keys().getFirst();
+        KeyValue current = local.store.view().find(Key.of("config/secret-current/" + NAMESPACE)).orElseThrow();
+        slow.rotate(ADMIN, NAMESPACE);
+        slow.round();
+        slow.rotate(ADMIN, NAMESPACE);
+
+        Outcome.await(local.store
+                .commit(Txn.of(new PutKey(current.key(), current.value()), KeyRotation.restart(state).getFirst())));
+        slow.round();
+        slow.round();
+
+        assertThat(slow.status(ADMIN, NAMESPACE).rotation().orElseThrow().finishedAt()).isNotNull();
+        assertThat(vault.open(ITEM.secretPlace(), DocumentFormat.PROPERTIES,
+                sets.getDraft(EDITOR, set.key(), ITEM.name()).content()))
+                .isEqualTo("p=draft");
     }
 
     @Test

@@ -54,6 +54,9 @@ public final class KeyRotation {
 
     private static final String STATE = "config/secret-rotation/";
 
+    /** Where the progress of each namespace's rotation is stored. */
+    public static final KeyRange STATES = KeyRange.prefix(STATE);
+
     private static final Logger log = LoggerFactory.getLogger(KeyRotation.class);
 
     private final Store store;
@@ -176,10 +179,21 @@ public final class KeyRotation {
         }
     }
 
+    /**
+     * Returns what starts a restored rotation again, if it had not finished. The records that a restore keeps may have newer keys
+     * than those that it had passed, and it would delete these keys.
+     */
+    public static List<Operation> restart(KeyValue stored) {
+        RotationState state = RotationState.read(stored);
+        return state.finishedAt() == null
+                ? List.of(new PutKey(stored.key(), RotationState.begin(state.key(), state.startedAt()).write()))
+                : List.of();
+    }
+
     /** Continues pending re-encryptions on the leader. After a store failure they are retried in the next round. */
     public void round() {
         try {
-            for (KeyValue stored : store.view().read(KeyRange.prefix(STATE), BATCH).keys()) {
+            for (KeyValue stored : store.view().read(STATES, BATCH).keys()) {
                 NamespaceName namespace = new NamespaceName(stored.key().utf8().substring(STATE.length()));
                 boolean more = RotationState.read(stored).finishedAt() == null;
                 for (int i = 0; i < BATCHES_OF_A_ROUND && more; i++) {
