@@ -134,7 +134,9 @@ class KeyRotationTest {
         slow.round();
 
         assertThat(slow.status(ADMIN, NAMESPACE).rotation().orElseThrow().finishedAt()).isNotNull();
-        assertThat(vault.open(ITEM.secretPlace(), DocumentFormat.PROPERTIES,
+        SecretVault restarted = new SecretVault(local.store, wrapping, new SecureRandom(), local.clock,
+                new SimpleMeterRegistry());
+        assertThat(restarted.open(ITEM.secretPlace(), DocumentFormat.PROPERTIES,
                 sets.getDraft(EDITOR, set.key(), ITEM.name()).content()))
                 .isEqualTo("p=draft");
     }
