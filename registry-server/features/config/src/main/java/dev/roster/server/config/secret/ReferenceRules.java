@@ -77,7 +77,8 @@ public final class ReferenceRules {
      * @throws MisplacedSecretException if a reference is malformed, not allowed, or has no value
      */
     public Decision decide(SecretPlace place, DocumentFormat format, String content, Use use, Instant now) {
-        if (stores == null || !applyTo(place.item())) {
+        if (stores == null || !applyTo(place.item())
+                || (!SecretReference.mayBeIn(content) && view.find(ReferenceValues.key(place)).isEmpty())) {
             return new Decision(List.of(), null);
         }
         if (reader == null) {
@@ -101,9 +102,6 @@ public final class ReferenceRules {
 
         Decision decide(List<DocumentText> found, Use use, Instant now) {
             ReferenceValues before = ReferenceValues.of(view, place);
-            if (found.isEmpty() && before.entries().isEmpty()) {
-                return new Decision(List.of(), null);
-            }
             List<DocumentText> texts = found.stream().filter(text -> !isOrdinary(text)).toList();
             if (texts.size() > SecretVault.MAX_SECRETS) {
                 throw rejection(texts.getLast(), "found too many references", "at most " + SecretVault.MAX_SECRETS,
