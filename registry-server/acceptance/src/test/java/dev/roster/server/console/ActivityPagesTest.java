@@ -232,7 +232,7 @@ class ActivityPagesTest extends ChangesTest {
         register("orders", "3", deployed);
         call("POST", "/services/orders/instances/2/log-levels", "{\"logger\": \"shop\", \"level\": \"DEBUG\"}");
         publish("application", "password: hunter2");
-        edit("application", 1, "password: \\'{secret}hunter2\\'");
+        edit("application", 1, "password: \\'{secret}hunter3\\'");
         publish("payments", "a: 1");
         signInAsAdmin();
 
@@ -240,7 +240,7 @@ class ActivityPagesTest extends ChangesTest {
         assertThat(shown(".timeline"))
                 .containsSubsequence("application was published as version 2 Shared", "password changed",
                         "had logger shop set to DEBUG")
-                .doesNotContain("hunter2", "payments");
+                .doesNotContain("hunter2", "hunter3", "payments");
         open("/apps/orders/activity?topic=deployments");
         assertThat(shown(".timeline p")).isEqualTo("orders started an instance of version 2.0");
     }
