@@ -274,14 +274,15 @@ public final class PastSecrets {
 
     /** Returns the operations that encrypt in a backup's versions of an item, also the current one, what is secret at present. */
     public static List<Operation> keep(SecretVault vault, ReadView present, ReadView next, ItemKey item) {
-        Optional<ReleaseEntry> last = new ConfigView(present).findLast(item);
-        if (present.find(MarkedValues.key(item.secretPlace())).isEmpty() && new ConfigView(present).findRelease(item)
-                .filter(current -> Exposures.mayHaveSecrets(current.content())).isEmpty()) {
+        ConfigView items = new ConfigView(present);
+        Optional<Release> current = items.findRelease(item);
+        if (present.find(MarkedValues.key(item.secretPlace())).isEmpty()
+                && current.filter(release -> Exposures.mayHaveSecrets(release.content())).isEmpty()) {
             return List.of();
         }
         Exposures exposures = exposures(present, vault, item, Long.MAX_VALUE);
-        new ConfigView(present).findRelease(item).ifPresent(current -> exposures.markedBy(last.orElseThrow().version(),
-                current.entry().format(), current.content(), _ -> true));
+        current.ifPresent(release -> exposures.markedBy(items.findLast(item).orElseThrow().version(),
+                release.entry().format(), release.content(), _ -> true));
         versions(next, item)
                 .forEach(old -> exposures.search(old.entry().version(), old.entry().format(), old.content()));
         List<Operation> operations = new ArrayList<>();
