@@ -106,7 +106,7 @@ class PlantedPasswordsIT {
             searchEverywhere();
             System.out.println("Accepted steps: " + accepted + ", " + marked.size() + " marked passwords");
             assertThat(accepted).containsKeys(Step.values());
-            await().atMost(Duration.ofMinutes(1)).until(() -> notifications.indexOf("secret.rotated") >= 0);
+            rotateSecretInUse();
             assertThat(passwordsIn(notifications + server.log())).isEmpty();
         } catch (AssertionError e) {
             throw new AssertionError("roster.passwords.seed=" + SEED + ", after "
@@ -114,6 +114,17 @@ class PlantedPasswordsIT {
         } finally {
             receiver.stop(0);
         }
+    }
+
+    /** Only the rotation of a secret that an item refers to is announced, and the random steps need not include one. */
+    private void rotateSecretInUse() {
+        String here = "/namespaces/staging";
+        Runnable set = () -> outsider.call("POST", here + "/secret-changes",
+                Map.of("path", "last/db", "fields", Map.of("value", plant("staging")))).required();
+        set.run();
+        assertThat(publish(outsider, here + "/configs/last", Map.of("db.password", "{roster}last/db#value"))).isTrue();
+        set.run();
+        await().atMost(Duration.ofMinutes(1)).until(() -> notifications.indexOf("A secret of last in staging") >= 0);
     }
 
     private void step() throws Exception {
