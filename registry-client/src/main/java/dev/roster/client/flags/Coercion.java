@@ -1,6 +1,7 @@
 package dev.roster.client.flags;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,20 @@ final class Coercion {
     private static final Pattern NUMBER = Pattern
             .compile("[+-]?(\\d{1,40}+\\.?\\d{0,40}+|\\.\\d{1,40}+)([eE][+-]?\\d{1,3})?");
 
+    private static final Pattern CODE = Pattern.compile("[0+]\\d+");
+    private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+0");
+    private static final Set<String> COMPARE_CODES = Set.of("in", "==", "!=", "===", "!==", "<", "<=", ">", ">=",
+            "starts_with", "ends_with");
+    /** Not the strict operators, for which 9.90 as a text would no longer equal the number. */
+    private static final Set<String> COMPARE_VERSIONS = Set.of("sem_ver", "==", "!=", "starts_with", "ends_with");
+
     private Coercion() {}
+
+    /** Returns whether an unquoted operand is a code or a version that would change as a number, as 01234 and 1.10 do. */
+    static boolean staysText(String operator, String written) {
+        return (COMPARE_CODES.contains(operator) && CODE.matcher(written).matches())
+                || (COMPARE_VERSIONS.contains(operator) && VERSION.matcher(written).matches());
+    }
 
     static String type(@Nullable Object value) {
         if (value instanceof Boolean) {

@@ -2,6 +2,7 @@ package dev.roster.client.flags;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,9 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and writes the JSON of flags as maps, lists and scalars. Edits keep the rest of a document's text. */
@@ -22,7 +25,8 @@ public final class FlagJson {
     private static final JsonMapper MAPPER = JsonMapper
             .builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build()).build())
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
     private FlagJson() {}
 
@@ -32,14 +36,42 @@ public final class FlagJson {
      * @throws IllegalArgumentException if the text is not JSON
      */
     public static @Nullable Object read(String json) {
-        try {
-            return MAPPER.readValue(json, Object.class);
+        try (JsonParser parser = MAPPER.createParser(json)) {
+            parser.nextToken();
+            Object value = value(parser, "");
+            if (parser.nextToken() != null) {
+                throw new StreamReadException(parser, "a second value");
+            }
+            return value;
         } catch (JacksonException e) {
             TokenStreamLocation at = e.getLocation();
             throw new IllegalArgumentException(
                     "invalid JSON" + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()),
                     e);
         }
+    }
+
+    /** @param key that of the nearest enclosing field, which in a rule is the operator */
+    private static @Nullable Object value(JsonParser parser, String key) {
+        if (parser.hasToken(JsonToken.START_OBJECT)) {
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+                parser.nextToken();
+                fields.put(name, value(parser, name));
+            }
+            return fields;
+        }
+        if (parser.hasToken(JsonToken.START_ARRAY)) {
+            List<@Nullable Object> elements = new ArrayList<>();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                elements.add(
+                        parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT) && Coercion.staysText(key, parser.getString())
+                                ? parser.getString()
+                                : value(parser, key));
+            }
+            return elements;
+        }
+        return parser.readValueAs(Object.class);
     }
 
     /** Returns the fields of a parsed object; none for any other value. */

@@ -47,8 +47,10 @@ final class YamlTree {
      * @param end in code points, like {@link #start}
      * @param children of a mapping, keys and values in turn; none of an alias
      * @param size in characters, with aliases expanded
+     * @param target what an alias refers to
      */
-    record Node(NodeEvent event, @Nullable Object value, int end, List<Node> children, long size, int height) {
+    record Node(NodeEvent event, @Nullable Object value, int end, List<Node> children, long size, int height,
+            @Nullable Node target) {
 
         int start() {
             return event.getStartMark().getIndex();
@@ -103,7 +105,7 @@ final class YamlTree {
         int end = event.getEndMark().getIndex();
         Node node;
         if (event instanceof ScalarEvent scalar) {
-            node = new Node(event, scalar(scalar), end, List.of(), scalar.getValue().length() + 1L, 0);
+            node = new Node(event, scalar(scalar), end, List.of(), scalar.getValue().length() + 1L, 0, null);
         } else if (event instanceof CollectionStartEvent collection) {
             checkDepth(depth + 1, event);
             node = collection(collection, depth + 1);
@@ -113,7 +115,7 @@ final class YamlTree {
                 throw invalid("an alias without an anchor before it", event);
             }
             checkDepth(depth + target.height, event);
-            node = new Node(event, target.value, end, List.of(), target.size, target.height);
+            node = new Node(event, target.value, end, List.of(), target.size, target.height, target);
         }
         if (node.anchor() != null) {
             anchors.put(node.anchor(), node);
@@ -127,7 +129,9 @@ final class YamlTree {
         int height = 0;
         while (!(parser.peekEvent() instanceof CollectionEndEvent)) {
             Node child = node(depth);
-            children.add(child);
+            boolean operands = event.is(Event.ID.MappingStart) && children.size() % 2 == 1
+                    && child.value instanceof List;
+            children.add(operands ? asOperand(Coercion.text(children.get(children.size() - 1).value), child) : child);
             height = Math.max(height, child.height);
             size += child.size;
             if (size > MAX_CHARACTERS) {
@@ -137,7 +141,22 @@ final class YamlTree {
         int closed = parser.getEvent().getEndMark().getIndex();
         return new Node(event,
                 event.is(Event.ID.MappingStart) ? mapping(children) : children.stream().map(Node::value).toList(),
-                event.isFlow() ? closed : children.get(children.size() - 1).end, children, size, height + 1);
+                event.isFlow() ? closed : children.get(children.size() - 1).end, children, size, height + 1, null);
+    }
+
+    /** Returns a node with the value that it has below an operator. */
+    private static Node asOperand(String operator, Node node) {
+        Node source = node.target == null ? node : node.target;
+        Object value = node.value;
+        List<Node> children = node.children;
+        if (value instanceof List) {
+            List<Node> elements = source.children.stream().map(child -> asOperand(operator, child)).toList();
+            value = elements.stream().map(Node::value).toList();
+            children = node.target == null ? elements : children;
+        } else if (source.event instanceof ScalarEvent scalar && Coercion.staysText(operator, scalar.getValue())) {
+            value = scalar.getValue();
+        }
+        return new Node(node.event, value, node.end, children, node.size, node.height, node.target);
     }
 
     private static Map<String, @Nullable Object> mapping(List<Node> children) {

@@ -2,6 +2,7 @@ package dev.roster.client.flags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,6 +13,37 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FlagDocumentTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {"sem_ver": [{"var": "x"}, ">=", 1.10]}                      | "1.10.0" | "1.9.0"
+            {"sem_ver": [1.10, "<=", {"var": "x"}]}                      | "1.10"   | "1.2"
+            {"==": [{"var": "x"}, 1.10]}                                 | "1.10"   | "1.1"
+            {"==": [{"var": "x"}, 9.90]}                                 | 9.9      | 9
+            {"in": [{"var": "x"}, [9.90]]}                               | 9.9      | 9
+            {"starts_with": [{"var": "x"}, 1.10]}                        | "1.10.3" | "1.1.3"
+            {starts_with: [{var: x}, +49]}                               | "+4930"  | "4930"
+            {in: [{var: x}, [01234]]}                                    | "01234"  | 668
+            {'===': [{var: x}, 089]}                                     | "089"    | 89
+            {'>=': [{var: x}, 010]}                                      | 10       | 9
+            {and: [{'!!': [&v 1.10]}, {sem_ver: [{var: x}, '>=', *v]}]}  | "1.10.0" | "1.9.0"
+            {and: [{'!!': [&v [&c 007]]}, {in: [{var: x}, *v]}]}         | "007"    | 7
+            {and: [{'!!': [&c 007, ]}, {in: [{var: x}, [1, *c]]}]}       | "007"    | 7
+            """)
+    void comparesWithVersionsAndCodesAsTheyAreWritten(String rule, String matching, String other) {
+        String text = """
+                {"flags": {"f": {"state": "ENABLED", "variants": {"true": 0.50, "false": 1.10}, "targeting": %s}}}"""
+                .formatted(rule);
+        String rewritten = FlagJson.pretty(FlagDocument.read(text).fields());
+        String switched = FlagDocument.read(text).with("DISABLED", "flags", "f", "state");
+
+        assertThat(switched).isEqualTo(text.replace("ENABLED", "DISABLED"));
+        for (String set : List.of(text, "# YAML\n" + text, rewritten)) {
+            Flag flag = FlagSet.parse(set).flags().get("f");
+            assertThat(flag.evaluate(name -> FlagJson.read(matching), InstantSource.system()).value()).isEqualTo(0.5);
+            assertThat(flag.evaluate(name -> FlagJson.read(other), InstantSource.system()).value()).isEqualTo(1.1);
+        }
+    }
 
     @Test
     void readsScalarsAsFlagdDoes() {

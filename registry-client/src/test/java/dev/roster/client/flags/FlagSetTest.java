@@ -93,7 +93,7 @@ class FlagSetTest {
             targeting | {'if':[{'sem_ver':[{'var':'v'},'=>','1.0.0']},'on']} | targeting.if[0].sem_ver[1]
             """)
     void namesThePlaceOfAnError(String field, String value, String place) {
-        assertThat(FlagSet.parse(with(field, value)).problems().getFirst().path()).isEqualTo("flags.f." + place);
+        assertThat(FlagSet.parse(with(field, value)).problems().get(0).path()).isEqualTo("flags.f." + place);
     }
 
     @Test
@@ -122,11 +122,11 @@ class FlagSetTest {
         Flag cat = FlagSet.parse(with("targeting", "{'fractional':[{'cat':[{'var':'t'}]},['on',1],['off',1]]}")).flags()
                 .get("f");
 
-        assertThat(plain.evaluate(_ -> 7, CLOCK)).returns("off", FlagResult::variant)
+        assertThat(plain.evaluate(name -> 7, CLOCK)).returns("off", FlagResult::variant)
                 .returns(null, FlagResult::errorCode)
                 .extracting(FlagResult::errorMessage).asString().contains("is a number");
         for (int tenant : IntStream.range(0, 100).toArray()) {
-            assertThat(cat.evaluate(_ -> tenant, CLOCK)).isEqualTo(plain.evaluate(_ -> "" + tenant, CLOCK));
+            assertThat(cat.evaluate(name -> tenant, CLOCK)).isEqualTo(plain.evaluate(name -> "" + tenant, CLOCK));
         }
     }
 
@@ -162,12 +162,13 @@ class FlagSetTest {
         Flag flag = FlagSet
                 .parse(with("targeting", "{'fractional':[['on',%d],['off',%d]]}".formatted(percent, 100 - percent)))
                 .flags().get("f");
-        return IntStream.range(0, 10_000).filter(user -> "on".equals(flag.evaluate(_ -> "u" + user, CLOCK).variant()))
+        return IntStream.range(0, 10_000)
+                .filter(user -> "on".equals(flag.evaluate(name -> "u" + user, CLOCK).variant()))
                 .boxed().toList();
     }
 
     private static FlagResult evaluate(String set, String key) {
-        return FlagSet.parse(set).flags().get(key).evaluate(_ -> null, CLOCK);
+        return FlagSet.parse(set).flags().get(key).evaluate(name -> null, CLOCK);
     }
 
     private static String with(String field, String value) {
