@@ -101,6 +101,38 @@ class RawDocumentApiTest extends ServerTest {
         assertRejected(put("bad.txt", FORM, "x".repeat((2 << 20) + 1)), 413, "large");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            yaml       | `# Shop~retries: 2~`       | color: '#fff'
+            yaml       | a: 1 # one~b: 2~           | {a: 1, b: 2}
+            yaml       | ---~a: 1~                  | url: http://localhost/#top
+            yaml       | a:~  b: 1~                 | a: "b: c"
+            properties | a=1~b=2~                   | url=http://localhost:80/
+            properties | ! Shop~a=1~                | color=#fff
+            toml       | `# Shop~a = 1~`            | a = {b = 1, c = 2}
+            text       | first~second~              | only~
+            """)
+    void rejectsAFileThatHasLostItsLineBreaks(String format, String lines, String oneLine) {
+        String item = "joined-" + Integer.toHexString(lines.hashCode()) + "?format=" + format;
+        published(put(item, FORM, lines.replace('~', '\n')));
+
+        for (String type : List.of(FORM, "text/plain")) {
+            assertRejected(put(item, type, lines.replace("~", "")).header("If-Match", "\"1\""), 400, "--data-binary");
+        }
+        published(put(item, FORM, oneLine.replace('~', '\n')).header("If-Match", "\"1\""));
+    }
+
+    @Test
+    void rejectsAPartOfAnUpload() {
+        published(put("resumed", null, "pool: 10\ntimeout: 2s\n"));
+
+        assertRejected(put("resumed", null, "timeout: 2s\n").header("If-Match", "\"1\"").header("Content-Range",
+                "bytes 9-20/21"), 400, "Content-Range");
+        assertRejected(asAdmin(CONFIGS.replace("configs", "keys") + "resumed").PUT(BodyPublishers.ofString("tail"))
+                .header("Content-Range", "bytes 9-12/13"), 400, "Content-Range");
+        assertThat(send(asAdmin(CONFIGS + "resumed?raw")).body()).isEqualTo("pool: 10\ntimeout: 2s\n");
+    }
+
     @Test
     void rejectsCrossSiteAndAnonymousRequests() {
         HttpRequest.BodyPublisher body = BodyPublishers.ofString("a: 1");

@@ -189,7 +189,8 @@ final class DirectHandler {
                 }
             }
         }
-        return true;
+        // RawBodyFilter rejects a part of an upload.
+        return request.headers(HttpHeaders.CONTENT_RANGE).isEmpty();
     }
 
     private static boolean isPrintable(String value) {

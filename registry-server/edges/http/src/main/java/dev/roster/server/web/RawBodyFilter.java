@@ -1,5 +1,7 @@
 package dev.roster.server.web;
 
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -42,6 +44,12 @@ public final class RawBodyFilter extends OncePerRequestFilter {
 
     private record Unread(HttpHeaders getHeaders, InputStream getBody) implements HttpInputMessage {}
 
+    private final ProblemWriter problems;
+
+    RawBodyFilter(ProblemWriter problems) {
+        this.problems = problems;
+    }
+
     /** Reads a raw body. Bypasses Spring's converters, which read the header that this filter overrides. */
     public static byte[] read(InputStream body) {
         try {
@@ -64,7 +72,13 @@ public final class RawBodyFilter extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         String path = request.getRequestURI();
-        if (KEYS.matcher(path).matches()) {
+        String range = request.getHeader(HttpHeaders.CONTENT_RANGE);
+        if (range != null && ApiPaths.isForPrograms(path)) {
+            // RFC 9110, section 14.5: the part would be stored as the whole.
+            problems.write(request, response, ProblemReport.of(ProblemKind.INVALID_ARGUMENT,
+                    "An upload cannot be resumed. Send all of it, without Content-Range")
+                    .withViolation(HttpHeaders.CONTENT_RANGE, range, "no such header"));
+        } else if (KEYS.matcher(path).matches()) {
             chain.doFilter(new OfBytes(request, MediaType.APPLICATION_OCTET_STREAM_VALUE), response);
         } else if (request.getMethod().equals("PUT") && ITEM.matcher(path).matches()) {
             // Labeled as text, a document counts against the memory budget as much as the JSON request.

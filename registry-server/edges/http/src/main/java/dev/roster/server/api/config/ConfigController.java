@@ -26,10 +26,8 @@ import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.SecretForm;
-import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.config.gray.GrayReleases;
-import dev.roster.server.config.transfer.DocumentFile;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.AuditContext;
@@ -147,15 +145,12 @@ final class ConfigController {
             @RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false) @Nullable String ifNoneMatch,
             RawDocument document, InputStream body, HttpServletRequest request) throws Exception {
         ItemKey key = key(namespace, item);
-        return publish(caller, namespace, item, ifMatch, ifNoneMatch, document.request(RawBodyFilter.read(body),
-                request.getHeader(HttpHeaders.CONTENT_TYPE), () -> usualFormat(caller, key)));
-    }
-
-    private DocumentFormat usualFormat(Caller caller, ItemKey key) {
-        // A lagging member could otherwise change the item's format.
-        fence.await(true, 0);
-        return releases.findRelease(caller, key).map(release -> release.entry().format())
-                .or(() -> DocumentFile.of(key.name().value()).map(DocumentFile::format)).orElse(DocumentFormat.YAML);
+        return publish(caller, namespace, item, ifMatch, ifNoneMatch, document.request(item, RawBodyFilter.read(body),
+                request.getHeader(HttpHeaders.CONTENT_TYPE), () -> {
+                    // A lagging member could otherwise change the item's format.
+                    fence.await(true, 0);
+                    return releases.findRelease(caller, key);
+                }));
     }
 
     @PostMapping(path = "/{item}/rollback", consumes = MediaType.APPLICATION_JSON_VALUE)

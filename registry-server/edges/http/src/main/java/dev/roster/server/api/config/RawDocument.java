@@ -4,11 +4,14 @@ import dev.roster.api.config.PublishRequest;
 import dev.roster.internal.DecodedText;
 import dev.roster.internal.MalformedTextException;
 import dev.roster.server.api.wire.ConfigRecords;
+import dev.roster.server.config.Release;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.transfer.DocumentFile;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.web.FromQuery;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +26,17 @@ record RawDocument(@Nullable String format, @Nullable String encoding, @Nullable
     private static final Pattern JSON_REQUEST = Pattern
             .compile("(?s)[\\s']*+\\{(?:[\\s\\\\\"']*+format|.*?(?<![\\w.-])content)[\\s\\\\\"']*+:");
 
+    private static final Pattern QUOTED = Pattern.compile("(?<=[\\s\\[{,=])(\"[^\"]*+\"|'[^']*+')");
+    private static final Pattern JOINED_YAML = Pattern.compile("(^|\\s)#|^---\\S|^(?!\\s*+\\{)(?>.*?:\\s).*:\\s");
+    private static final Pattern JOINED_PROPERTIES = Pattern.compile("(^|\\s)#|^!|^(?>.*?(=|: )).*(=|: )");
+
     /**
      * Returns the equivalent JSON request.
      *
-     * @param usual finds the format if neither the query nor the media type names one
+     * @param current finds the item's current version
      */
-    PublishRequest request(byte[] body, @Nullable String contentType, Supplier<DocumentFormat> usual) {
+    PublishRequest request(String item, byte[] body, @Nullable String contentType,
+            Supplier<Optional<Release>> current) {
         MediaType type = contentType == null ? MediaType.TEXT_PLAIN : MediaType.parseMediaType(contentType);
         DocumentFormat named = format == null
                 ? null
@@ -45,9 +53,28 @@ record RawDocument(@Nullable String format, @Nullable String encoding, @Nullable
                             + "application/json and no query, or pass format=json if it is the document itself")
                     .withViolation(HttpHeaders.CONTENT_TYPE, contentType, MediaType.APPLICATION_JSON_VALUE));
         }
-        DocumentFormat chosen = named == null ? formatOf(type, usual) : named;
+        DocumentFormat chosen = named != null
+                ? named
+                : formatOf(type, () -> current.get().map(release -> release.entry().format())
+                        .or(() -> DocumentFile.of(item).map(DocumentFile::format)).orElse(DocumentFormat.YAML));
+        if (hasLostLineBreaks(chosen, decoded.text(), current)) {
+            throw invalidBody(
+                    "The body looks like several lines without their line breaks, which curl -d @file removes."
+                            + " Use --data-binary @file, or end a document of one line with a line break",
+                    "a document with its line breaks");
+        }
         return new PublishRequest(ConfigRecords.format(chosen),
                 (chosen == DocumentFormat.XML ? decoded.declaringUtf8() : decoded).text(), comment, emergency);
+    }
+
+    /** Joined lines are often still valid, but a comment or a value swallows all that follows it. */
+    private static boolean hasLostLineBreaks(DocumentFormat format, String text, Supplier<Optional<Release>> current) {
+        return text.indexOf('\n') < 0 && text.indexOf('\r') < 0 && switch (format) {
+            case YAML, TOML -> JOINED_YAML.matcher(QUOTED.matcher(text).replaceAll("x")).find();
+            case PROPERTIES -> JOINED_PROPERTIES.matcher(text).find();
+            case TEXT -> current.get().filter(release -> release.content().strip().contains("\n")).isPresent();
+            case JSON, XML -> false;
+        };
     }
 
     private DecodedText decode(byte[] body, MediaType type) {
