@@ -4531,6 +4531,10 @@ paths:
           in: query
           description: What names of properties must begin with
           schema: {type: string, maxLength: 200}
+        - name: asWritten
+          in: query
+          description: Whether keys and values stay as they are written. Spring reads `1.10` as 1.1, and `NO` as false
+          schema: {type: boolean, default: false}
         - $ref: '#/components/parameters/instance'
         - name: registryId
           in: query
@@ -12386,6 +12390,7 @@ components:
         chosen: {$ref: '#/components/schemas/PropertyOrigin', description: The value that wins}
         overridden: {type: array, items: {$ref: '#/components/schemas/PropertyOrigin'}, description: 'What it wins over, the nearest first'}
         open: {type: array, items: {type: string}, description: Placeholders that the value leads to and only the application can resolve}
+        otherNames: {type: array, items: {type: string}, description: The other spellings of its name that the overridden values have}
     EffectiveItem:
       type: object
       required: [name, gray]

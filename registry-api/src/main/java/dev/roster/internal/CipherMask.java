@@ -72,7 +72,7 @@ public final class CipherMask {
 
     private static EffectiveProperty mask(EffectiveProperty property) {
         return new EffectiveProperty(property.name(), mask(property.chosen()),
-                property.overridden().stream().map(CipherMask::mask).toList(), property.open());
+                property.overridden().stream().map(CipherMask::mask).toList(), property.open(), property.otherNames());
     }
 
     private static PropertyOrigin mask(PropertyOrigin at) {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Resolves placeholders among the properties. It never looks at the environment, from which an editor could otherwise
@@ -21,9 +22,12 @@ final class PropertyValues {
     private final Map<String, String> values = new HashMap<>();
     private int placeholders;
 
-    PropertyValues(List<EffectiveProperty> properties) {
+    /** @param masked the same with masked secrets, in which nothing is a placeholder */
+    PropertyValues(List<EffectiveProperty> properties, List<EffectiveProperty> masked) {
         properties.forEach(one -> values.put(one.name(), one.chosen().value()));
-        properties.forEach(one -> values.putIfAbsent(relaxed(one.name()), one.chosen().value()));
+        masked.stream().filter(one -> one.chosen().value().contains(TextDiff.MASK))
+                .forEach(one -> values.computeIfPresent(one.name(), (name, secret) -> secret.replace("${", "\\${")));
+        properties.forEach(one -> values.putIfAbsent(relaxed(one.name()), values.get(one.name())));
     }
 
     private static String relaxed(String name) {
@@ -33,7 +37,8 @@ final class PropertyValues {
     String of(EffectiveProperty property) throws Refused {
         placeholders = 0;
         PropertyOrigin origin = property.chosen();
-        return resolve(origin.value(), origin.item() + ":" + origin.line() + ": " + property.name());
+        return resolve(Objects.requireNonNull(values.get(property.name())),
+                origin.item() + ":" + origin.line() + ": " + property.name());
     }
 
     private String resolve(String text, String place) throws Refused {

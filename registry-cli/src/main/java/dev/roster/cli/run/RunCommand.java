@@ -73,7 +73,7 @@ public final class RunCommand extends NamespaceOptions implements Callable<Integ
             NamespaceApi api = open();
             Map<String, String> values = names.isEmpty()
                     ? Map.of()
-                    : selection.from(WrittenValues.read(api, application, profiles));
+                    : selection.read(api, application, profiles);
             try (Signals signals = new Signals();
                     ProgramInstance instance = address == null
                             ? null

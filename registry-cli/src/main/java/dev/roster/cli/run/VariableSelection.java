@@ -5,11 +5,14 @@ import dev.roster.api.config.EffectiveDocument;
 import dev.roster.api.config.EffectiveItem;
 import dev.roster.api.config.EffectiveProperty;
 import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.client.ApiCall;
 import dev.roster.internal.EnvironmentNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The variables that the caller allows the configuration to set. Messages never have values, which may be secrets. */
 final class VariableSelection {
@@ -42,25 +45,41 @@ final class VariableSelection {
         }
     }
 
+    private boolean isListed(String variable) {
+        return patterns.stream().anyMatch(pattern -> covers(pattern, variable));
+    }
+
     private static boolean covers(String pattern, String variable) {
         return pattern.endsWith("*") ? variable.startsWith(pattern.replace("*", "")) : variable.equals(pattern);
     }
 
-    /** Returns the values by variable. */
-    Map<String, String> from(EffectiveConfig config) throws Refused {
+    /** Returns an application's values by variable. */
+    Map<String, String> read(NamespaceApi api, String application, @Nullable String profiles) throws Refused {
+        ApiCall call = api.get("/effective-config").query("application", application).query("profiles", profiles)
+                .query("asWritten", true);
+        EffectiveConfig config = api.ask(call, EffectiveConfig.class);
         requireComplete(config);
-        PropertyValues values = new PropertyValues(config.properties());
+        PropertyValues values = new PropertyValues(config.properties(),
+                api.ask(call.query("secrets", "masked"), EffectiveConfig.class).properties());
         Map<String, String> sources = new HashMap<>();
         Map<String, String> variables = new TreeMap<>();
         for (EffectiveProperty property : config.properties()) {
             String variable = EnvironmentNames.of(property.name());
-            if (patterns.stream().anyMatch(pattern -> covers(pattern, variable))) {
+            if (isListed(variable)) {
                 String other = sources.put(variable, property.name());
                 if (other != null) {
                     throw new Refused("Both '" + other + "' and '" + property.name() + "' would set " + variable
                             + ". Rename one of them.");
                 }
                 variables.put(variable, values.of(property));
+            }
+        }
+        // An override in another spelling must not take a variable away.
+        for (EffectiveProperty property : config.properties()) {
+            for (String variable : property.otherNames().stream().map(EnvironmentNames::of).toList()) {
+                if (isListed(variable) && !variables.containsKey(variable)) {
+                    variables.put(variable, values.of(property));
+                }
             }
         }
         for (String pattern : patterns) {

@@ -69,6 +69,29 @@ class RunCommandTest extends CommandTest {
     }
 
     @Test
+    void passesAliasesKeysAndJsonAsTheyAreWrittenUnderEverySpelling() throws Exception {
+        admin().publish("application", "json", "{\"db\": {\"json\":1.10, \"max-size\": 1, \"scale\": 1e3}}");
+        admin().publish("orders", "yaml", """
+                base: &base {merged: 0x1F} # 😀
+                db:
+                  <<: *base
+                  own: &v 1.10
+                  alias: *v
+                  "[by.name]": 1.10
+                  country: {NO: 12:30, 01234: off}
+                  maxSize: 2
+                  url: v${db.alias}
+                """);
+        become(user("app", "reader", true));
+
+        assertThat(exitCode(start(script("env", "--env=DB_*")))).as(printed()).isZero();
+
+        assertThat(printed().lines().filter(line -> line.startsWith("DB_"))).containsExactlyInAnyOrder("DB_JSON=1.10",
+                "DB_SCALE=1e3", "DB_MERGED=0x1F", "DB_OWN=1.10", "DB_ALIAS=1.10", "DB_BY_NAME=1.10",
+                "DB_COUNTRY_NO=12:30", "DB_COUNTRY_01234=off", "DB_MAXSIZE=2", "DB_MAX_SIZE=2", "DB_URL=v1.10");
+    }
+
+    @Test
     void startsNothingWithDoubtfulValuesOrArguments() {
         admin().publish("orders", "properties", """
                 fine=1

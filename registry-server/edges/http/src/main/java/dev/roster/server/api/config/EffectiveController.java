@@ -59,7 +59,8 @@ final class EffectiveController {
             @RequestParam(required = false) @Nullable String address,
             @RequestParam(name = "label", required = false) @Nullable List<String> labels,
             @RequestParam(required = false) @Nullable String secrets,
-            @RequestParam(required = false) @Nullable Instant at, ReadOptions options) {
+            @RequestParam(required = false) @Nullable Instant at,
+            @RequestParam(defaultValue = "false") boolean asWritten, ReadOptions options) {
         SecretForm wanted = SecretParameter.read(secrets);
         Target target = new Target(new NamespaceName(namespace), application, profiles(profiles),
                 ClientParameters.read("", instance, address, labels).withSubscriber(registryId));
@@ -68,9 +69,8 @@ final class EffectiveController {
                     "at most " + MAX_PREFIX_CHARACTERS + " characters");
         }
         fence.await(options.linearizable(), options.minRevision());
-        dev.roster.server.config.effective.EffectiveConfig found = at == null
-                ? configs.get(caller, target, prefix, wanted)
-                : configs.get(caller, target, prefix, wanted, at);
+        dev.roster.server.config.effective.EffectiveConfig found = configs.get(caller, target, prefix, wanted, at,
+                asWritten);
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(found.revision()))
                 .body(EffectiveRecords.config(target, found, otherVersions(target), wanted));

@@ -32,7 +32,7 @@ final class EffectiveRecords {
                 config.properties().stream()
                         .map(property -> new EffectiveProperty(property.name(), origin(property.chosen(), wanted),
                                 property.overridden().stream().map(one -> origin(one, wanted)).toList(),
-                                property.open()))
+                                property.open(), property.otherNames()))
                         .toList(),
                 config.complete(), EffectiveConfigs.springBoot(), otherVersions,
                 config.documents().stream().map(EffectiveRecords::document).toList());

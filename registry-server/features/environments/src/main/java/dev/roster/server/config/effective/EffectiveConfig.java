@@ -37,8 +37,10 @@ public record EffectiveConfig(long revision, List<Source> items, List<Conditiona
      * @param chosen the value that wins, with its origin
      * @param overridden the values that it overrides, highest precedence first
      * @param open placeholders in the value, direct or indirect, that only the application can resolve
+     * @param otherNames the other spellings that the overridden values have
      */
-    public record EffectiveProperty(String name, Origin chosen, List<Origin> overridden, List<String> open) {
+    public record EffectiveProperty(String name, Origin chosen, List<Origin> overridden, List<String> open,
+            List<String> otherNames) {
         public EffectiveProperty {
             overridden = List.copyOf(overridden);
             open = List.copyOf(open);

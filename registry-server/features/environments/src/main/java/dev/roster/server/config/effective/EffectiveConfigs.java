@@ -98,20 +98,25 @@ public final class EffectiveConfigs {
      *     caller may not read them
      */
     public EffectiveConfig get(Caller caller, Target target, String prefix, @Nullable SecretForm wanted) {
-        requireAll(caller, target);
-        return resolve(store.view(), target, prefix, ConfigSecrets.form(caller, target.namespace(), wanted));
+        return get(caller, target, prefix, wanted, null, false);
     }
 
     /**
-     * Returns the configuration that all instances of an application had at a time, without gray releases.
+     * Returns the configuration in the same way.
      *
-     * @throws dev.roster.server.config.ConfigException if that is no longer known for an item
+     * @param at the time at which all instances had it, without gray releases; null for now
+     * @param asWritten whether keys and values stay as they are written, where Spring reads 1.10 as 1.1
+     * @throws dev.roster.server.config.ConfigException if that time is no longer known for an item
      */
-    public EffectiveConfig get(Caller caller, Target target, String prefix, @Nullable SecretForm wanted, Instant at) {
+    public EffectiveConfig get(Caller caller, Target target, String prefix, @Nullable SecretForm wanted,
+            @Nullable Instant at, boolean asWritten) {
         requireAll(caller, target);
         ReadView view = store.view();
         return resolve(view, target, prefix, ConfigSecrets.form(caller, target.namespace(), wanted),
-                item -> new ItemHistory(new ConfigView(view), item).findAt(at));
+                at == null
+                        ? new GrayView(view, target.client())::findRelease
+                        : item -> new ItemHistory(new ConfigView(view), item).findAt(at),
+                asWritten);
     }
 
     /**
@@ -248,11 +253,11 @@ public final class EffectiveConfigs {
     }
 
     private EffectiveConfig resolve(ReadView store, Target target, String prefix, SecretForm form) {
-        return resolve(store, target, prefix, form, new GrayView(store, target.client())::findRelease);
+        return resolve(store, target, prefix, form, new GrayView(store, target.client())::findRelease, false);
     }
 
-    private EffectiveConfig resolve(ReadView store, Target target, String prefix, SecretForm form,
-            Function<ItemKey, Optional<Release>> items) {
+    EffectiveConfig resolve(ReadView store, Target target, String prefix, SecretForm form,
+            Function<ItemKey, Optional<Release>> items, boolean asWritten) {
         EffectiveReading reading = new EffectiveReading();
         List<Source> sources = new ArrayList<>();
         for (ItemName item : target.items()) {
@@ -262,7 +267,11 @@ public final class EffectiveConfigs {
                     ? new Source(item, null, false)
                     : new Source(item, release.entry().version(), release.entry().action() == Action.STAGED));
             if (release != null) {
-                reading.add(release, documents.read(release));
+                SpringDocuments read = documents.read(release);
+                reading.add(release,
+                        asWritten && read.complete()
+                                ? SpringDocuments.loadAsWritten(release.entry().format(), release.content())
+                                : read);
             }
         }
         return reading.resolve(store.revision().value(), sources, target.profiles(), prefix);

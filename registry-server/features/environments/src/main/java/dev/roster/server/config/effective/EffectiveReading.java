@@ -92,9 +92,9 @@ final class EffectiveReading {
                 winner.addLast(element);
             }
         }));
-        Map<String, List<Origin>> named = new TreeMap<>();
+        Map<String, List<Named>> named = new TreeMap<>();
         values.values().stream().filter(all -> all.stream().anyMatch(one -> one.name().written().startsWith(prefix)))
-                .forEach(all -> named.put(all.getFirst().name().written(), all.stream().map(Named::origin).toList()));
+                .forEach(all -> named.put(all.getFirst().name().written(), List.copyOf(all)));
         List<EffectiveProperty> properties = bounded(named, active);
         return new EffectiveConfig(revision, sources, conditional, properties,
                 complete && properties.size() == named.size());
@@ -136,18 +136,21 @@ final class EffectiveReading {
     }
 
     /** Returns as many properties as fit into a response. */
-    private List<EffectiveProperty> bounded(Map<String, List<Origin>> values, List<SpringDocument> active) {
+    private List<EffectiveProperty> bounded(Map<String, List<Named>> values, List<SpringDocument> active) {
         Placeholders placeholders = new Placeholders(name -> latest(active).get(name));
         List<EffectiveProperty> properties = new ArrayList<>();
         long characters = 0;
-        for (Map.Entry<String, List<Origin>> entry : values.entrySet()) {
-            characters += entry.getValue().stream().mapToLong(origin -> origin.value().length()).sum();
+        for (List<Named> all : values.values()) {
+            List<Origin> origins = all.stream().map(Named::origin).toList();
+            characters += origins.stream().mapToLong(origin -> origin.value().length()).sum();
             if (properties.size() == EffectiveConfigs.MAX_PROPERTIES || characters > EffectiveConfigs.MAX_CHARACTERS) {
                 break;
             }
-            List<Origin> origins = entry.getValue();
-            properties.add(new EffectiveProperty(entry.getKey(), origins.getFirst(), origins.subList(1, origins.size()),
-                    placeholders.open(origins.getFirst().value())));
+            SpringName name = all.getFirst().name();
+            properties.add(new EffectiveProperty(name.written(), origins.getFirst(), origins.subList(1, origins.size()),
+                    placeholders.open(origins.getFirst().value()), all.stream().map(Named::name)
+                            .filter(other -> other.identity().equals(name.identity())).map(SpringName::written)
+                            .distinct().skip(1).toList()));
         }
         return properties;
     }

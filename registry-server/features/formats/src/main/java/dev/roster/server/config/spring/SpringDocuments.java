@@ -5,6 +5,7 @@ import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
+import dev.roster.server.config.format.WrittenScalars;
 import dev.roster.server.config.spring.SpringDocument.TypedValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,15 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
                     .orElseGet(() -> new DocumentError(1, 1,
                             "found what Spring Boot cannot read: no application starts with it", "another document")));
         }
+    }
+
+    /** Loads a valid text, in which no key or value is converted to a number or a boolean that reads differently. */
+    public static SpringDocuments loadAsWritten(DocumentFormat format, String content) {
+        return switch (format) {
+            case YAML -> load(format, WrittenScalars.quote(content));
+            case JSON -> load(DocumentFormat.YAML, WrittenScalars.quote(JsonAsYaml.of(content)));
+            default -> load(format, content);
+        };
     }
 
     /**
