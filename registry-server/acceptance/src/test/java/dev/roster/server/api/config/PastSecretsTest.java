@@ -32,6 +32,7 @@ class PastSecretsTest extends NamespaceTest {
             properties | db.pin=#                         | db.pin={secret}another-password
             yaml       | db: {pin: &pin #};cache: *pin    | db: {pin: "{secret}#"}
             yaml       | pin: !!str #                     | pin: "{secret}#"
+            yaml       | pin: &pin >-;  #;cache: [*pin]   | pin: "{secret}#"
             json       | {"pin": "#"}                     | {"pin": "{secret}#"}
             toml       | pin = "#"                        | pin = "{secret}#"
             xml        | <pin>#</pin>                     | <pin>{secret}#{/secret}</pin>

@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -118,7 +117,7 @@ public final class Exposures {
         }
         SecretSearch search = new SecretSearch(values, "");
         Predicate<String> isCopy = value -> SecretText.exposes(value) && search.isIn(value);
-        String text = withoutAnchors(content, DocumentTexts.find(format, content, isCopy).texts());
+        String text = DocumentTexts.withoutAnchors(content, DocumentTexts.find(format, content, isCopy).texts());
         return inComments(format,
                 KeptSecrets.rewrite(format, text, DocumentTexts.find(format, text, isCopy).texts(),
                         value -> SecretText.MARK + value),
@@ -268,24 +267,11 @@ public final class Exposures {
                 && (distinct.isIn(value) || !Optional.ofNullable(slots.get(new Property(document, path, value)))
                         .map(visible::get).orElse(Set.of()).contains(value));
         List<DocumentText> texts = slots.isEmpty() ? List.of() : DocumentTexts.select(format, content, exposed).texts();
-        String text = content;
-        if (!texts.stream().allMatch(DocumentText::hasPlace)) {
-            text = withoutAnchors(content, texts);
-            // What is written with escapes or in several lines cannot be found as it is, and is removed line by line.
-            for (DocumentText left : DocumentTexts.select(format, text, exposed).texts()) {
-                for (String line : left.hasPlace()
-                        ? List.<String>of()
-                        : left.value().lines().filter(one -> !one.isBlank()).toList()) {
-                    found.addAll(values);
-                    text = text.replace(line, REMOVED);
-                }
-            }
-            texts = DocumentTexts.select(format, text, exposed).texts().stream().filter(DocumentText::hasPlace)
-                    .toList();
-        }
-        String written = text;
-        String sealed = SecretVault.replace(text, texts, one -> TextQuotes.quote(format,
-                encrypted(view, values, one.path(), one.value(), SecretText.asWritten(format, written, one))));
+        String text = DocumentTexts.withoutAnchors(content, texts);
+        String sealed = SecretVault.replace(text,
+                text.equals(content) ? texts : DocumentTexts.select(format, text, exposed).texts(),
+                one -> TextQuotes.quote(format,
+                        encrypted(view, values, one.path(), one.value(), SecretText.asWritten(format, text, one))));
         return slots.isEmpty() || !search.isIn(sealed)
                 ? sealed
                 : inComments(format, sealed, comment -> concealInComment(version, comment));
@@ -314,23 +300,6 @@ public final class Exposures {
                                 encrypted(view, List.of(one), "", one.value(), one.value()) + SecretText.TOKEN_END)
                         : part);
             }
-        }
-        return text;
-    }
-
-    /** A YAML secret cannot have an anchor or a tag, so the value is written out, also wherever an alias has it. */
-    static String withoutAnchors(String content, List<DocumentText> texts) {
-        String text = content;
-        for (String value : texts.stream().filter(one -> !one.hasPlace()).map(DocumentText::value).distinct()
-                .toList()) {
-            Pattern anchored = Pattern
-                    .compile("(?:(?:&(\\S+)|!\\S*)\\s+)+([\"']?)" + Pattern.quote(value) + "\\2(?![^\\s,\\]}])");
-            String written = Matcher.quoteReplacement(TextQuotes.quote(DocumentFormat.YAML, value));
-            for (MatchResult match : anchored.matcher(text).results().filter(one -> one.group(1) != null).toList()) {
-                text = text.replaceAll("(?<=[\\s\\[,])\\*" + Pattern.quote(match.group(1)) + "(?![^\\s,\\]}])",
-                        written);
-            }
-            text = anchored.matcher(text).replaceAll(written);
         }
         return text;
     }

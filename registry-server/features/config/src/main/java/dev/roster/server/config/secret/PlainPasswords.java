@@ -68,7 +68,7 @@ public final class PlainPasswords {
 
     /** Returns a published document with all its plain passwords marked, so that clients get the same values. */
     public static String markAll(String item, DocumentFormat format, String content) {
-        String text = Exposures.withoutAnchors(content, find(format, content));
+        String text = DocumentTexts.withoutAnchors(content, find(format, content));
         List<DocumentText> passwords = find(format, text);
         passwords.forEach(password -> requireExact(item, format, text, password));
         return mark(format, text, passwords);
@@ -76,11 +76,10 @@ public final class PlainPasswords {
 
     /** Rejects a value that would change for some clients if it were encrypted. */
     public static void requireExact(String item, DocumentFormat format, String content, DocumentText value) {
-        if (!value.hasPlace() || !SecretText.asWritten(format, content, value).equals(value.value())) {
-            throw new InvalidArgumentException("items", item, value.hasPlace()
-                    ? "quotes around " + value.path() + " in " + item + ", line " + value.line()
-                            + ", because Spring reads it as another value than is written"
-                    : "no anchor or tag before " + value.path() + " in " + item);
+        if (!SecretText.asWritten(format, content, value).equals(value.value())) {
+            throw new InvalidArgumentException("items", item,
+                    "quotes around " + value.path() + " in " + item + ", line " + value.line()
+                            + ", because Spring reads it as another value than is written");
         }
     }
 }

@@ -1,12 +1,10 @@
 package dev.roster.server.config.format;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.TokenStreamLocation;
+import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * The properties of a document, each with its place. Nested keys are joined by dots, elements of lists are numbered in
@@ -56,9 +54,16 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
     static boolean read(DocumentFormat format, String content, Sink sink) {
         try {
             switch (format) {
-                case YAML -> YamlProperties.read(content, sink);
+                case YAML -> {
+                    List<SourceNode> documents = YamlSource.read(content);
+                    for (int i = 0; i < documents.size(); i++) {
+                        if (documents.get(i).isMapping()) {
+                            walk(i, "", documents.get(i), sink);
+                        }
+                    }
+                }
                 case PROPERTIES -> PropertiesCheck.read(content, sink);
-                case JSON -> json(content, sink);
+                case JSON -> walk(0, "", JsonSource.read(content), sink);
                 case TOML -> toml("", TomlReader.read(content), sink);
                 case XML, TEXT -> {
                 }
@@ -87,46 +92,29 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
                 toml(path + "[" + i + "]", array.elements().get(i), sink);
             }
         } else if (node instanceof TomlNode.Scalar scalar) {
-            sink.at(scalar.start(), scalar.end());
-            sink.add(0, path, scalar.text());
+            sink.add(0, path, scalar.text(), scalar.start(), scalar.end());
         }
     }
 
-    private static void json(String content, Sink sink) {
-        try (JsonParser parser = JsonCheck.FACTORY.createParser(ObjectReadContext.empty(), content)) {
-            parser.nextToken();
-            jsonValue("", parser, sink);
+    /** Aliases and merge keys are expanded; such values have their position in the anchor. */
+    private static void walk(int document, String path, SourceNode node, Sink sink) {
+        if (!node.isMapping() && !node.isList()) {
+            sink.add(document, path, node.text(), node.start(), node.start() == node.valueStart() ? node.end() : -1);
+            return;
         }
-    }
-
-    /** Reads the value that begins with the current token, and ends at its last one. */
-    private static void jsonValue(String path, JsonParser parser, Sink sink) {
-        switch (parser.currentToken()) {
-            case START_OBJECT -> {
-                int count = 0;
-                for (; parser.nextToken() == JsonToken.PROPERTY_NAME; count++) {
-                    TokenStreamLocation where = parser.currentTokenLocation();
-                    String key = parser.currentName();
-                    sink.moveTo(where.getLineNr(), where.getColumnNr());
-                    parser.nextToken();
-                    jsonValue(join(path, key), parser, sink);
-                }
-                sink.addIfEmpty(count, 0, path);
-            }
-            case START_ARRAY -> {
-                int count = 0;
-                for (; parser.nextToken() != JsonToken.END_ARRAY; count++) {
-                    TokenStreamLocation where = parser.currentTokenLocation();
-                    sink.moveTo(where.getLineNr(), where.getColumnNr());
-                    jsonValue(path + "[" + count + "]", parser, sink);
-                }
-                sink.addIfEmpty(count, 0, path);
-            }
-            case VALUE_NULL -> sink.add(0, path, "");
-            default -> {
-                int start = (int) parser.currentTokenLocation().getCharOffset();
-                sink.at(start, start);
-                sink.add(0, path, parser.getString());
+        Collection<SourceNode.Entry> members = node.members();
+        if (members.isEmpty() && !path.isEmpty()) {
+            sink.add(document, path, "", node.start(), -1);
+        }
+        int index = 0;
+        for (SourceNode.Entry entry : members) {
+            SourceNode key = entry.keyNode();
+            SourceNode value = entry.value().resolved();
+            sink.moveTo(key != null ? key.start() : node.isList() ? value.start() : entry.start());
+            if (key != null && Tag.SET.equals(node.tag())) {
+                walk(document, path + "[" + index++ + "]", key.resolved(), sink);
+            } else {
+                walk(document, Tag.OMAP.equals(node.tag()) ? path : entry.nameIn(path), value, sink);
             }
         }
     }
@@ -143,9 +131,8 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
     /** Collects the properties of a document, each at the position that was set last. */
     static class Sink {
         private final List<DocumentProperty> properties = new ArrayList<>();
-        private final LineIndex lines;
-        private int line = 1;
-        private int column = 1;
+        final LineIndex lines;
+        private int position;
         private int characters;
         private int nameCharacters;
 
@@ -154,45 +141,24 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
         }
 
         void moveTo(int offset) {
-            line = lines.line(offset);
-            column = lines.column(offset);
+            position = offset;
         }
 
-        void moveTo(int newLine, int newColumn) {
-            line = newLine;
-            column = newColumn;
-        }
-
-        /**
-         * Sets the span of the next property's value in the content, including quotes. For JSON only the start is
-         * valid, because the parser does not report a string's source length.
-         */
-        void at(int start, int end) {}
-
-        /** Like {@code at}, in code points. */
-        void atCodePoints(int start, int end) {}
-
-        void add(int document, String path, String value) {
+        /** Adds a property. The span of its value includes quotes, and ends at -1 if it cannot be replaced. */
+        void add(int document, String path, String value, int start, int end) {
             characters += value.length();
             nameCharacters += path.length();
             if (properties.size() == MAX_PROPERTIES || characters > MAX_CHARACTERS
                     || nameCharacters > MAX_NAME_CHARACTERS) {
                 throw new SinkFullException();
             }
-            properties.add(new DocumentProperty(document, path, value, line, column));
-        }
-
-        /** Adds a mapping or list without elements, unless it is the document itself. */
-        final void addIfEmpty(int count, int document, String path) {
-            if (count == 0 && !path.isEmpty()) {
-                add(document, path, "");
-            }
+            properties.add(new DocumentProperty(document, path, value, lines.line(position), lines.column(position)));
         }
 
         /** Adds a list that is written as one comma-separated value. */
-        void addList(int document, String path, String text, List<String> elements) {
+        void addList(int document, String path, String text, List<String> elements, int start, int end) {
             for (int i = 0; i < elements.size(); i++) {
-                add(document, path + "[" + i + "]", elements.get(i));
+                add(document, path + "[" + i + "]", elements.get(i), start, end);
             }
         }
     }

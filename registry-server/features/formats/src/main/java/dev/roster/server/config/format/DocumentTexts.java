@@ -1,11 +1,14 @@
 package dev.roster.server.config.format;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * The strings of a document that can be replaced in place: string values in YAML, properties, JSON and TOML; text
@@ -37,10 +40,9 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
 
     /** Like {@link #find}, by the property as well. */
     public static DocumentTexts select(DocumentFormat format, String content, Selector wanted) {
-        TextSink sink = new TextSink(format, content, wanted);
+        TextSink sink = new TextSink(content, wanted);
         boolean complete = DocumentProperties.read(format, content, sink);
-        sink.found.sort((a, b) -> Integer.compare(a.start(), b.start()));
-        return new DocumentTexts(sink.found, complete);
+        return new DocumentTexts(List.copyOf(sink.found.values()), complete);
     }
 
     /**
@@ -79,94 +81,65 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
         return start;
     }
 
+    /**
+     * Returns YAML in which some of its texts have no anchor or tag, and so have a place. Their aliases become copies.
+     */
+    public static String withoutAnchors(String content, List<DocumentText> texts) {
+        Set<Integer> starts = texts.stream().filter(text -> !text.hasPlace()).map(DocumentText::start)
+                .collect(Collectors.toSet());
+        if (starts.isEmpty()) {
+            return content;
+        }
+        StringBuilder result = new StringBuilder();
+        int at = 0;
+        for (SourceNode node : YamlSource.read(content).stream().flatMap(DocumentTexts::leaves).toList()) {
+            SourceNode value = node.resolved();
+            if (starts.contains(value.start()) && value.start() < value.valueStart() && !value.isMapping()
+                    && !value.isList()) {
+                // A number keeps its spelling: Spring reads 0123 as 83.
+                boolean number = !Tag.STR.equals(value.tag()) && !value.text().isEmpty()
+                        && !content.substring(value.start(), value.valueStart()).contains("!");
+                result.append(content, at, node.start())
+                        .append(number
+                                ? content.substring(value.valueStart(), value.end())
+                                : TextQuotes.quote(DocumentFormat.YAML, value.text()));
+                at = node.end();
+            }
+        }
+        return result.append(content, at, content.length()).toString();
+    }
+
+    private static Stream<SourceNode> leaves(SourceNode node) {
+        return node.entries().isEmpty()
+                ? Stream.of(node)
+                : node.entries().stream()
+                        .flatMap(entry -> Stream.concat(Stream.ofNullable(entry.keyNode()), leaves(entry.value())));
+    }
+
     /** Collects the matching values. */
     private static final class TextSink extends DocumentProperties.Sink {
-        private final DocumentFormat format;
-        private final String content;
+
         private final Selector wanted;
-        private final LineIndex lines;
-        private final List<DocumentText> found = new ArrayList<>();
-        private final Set<Integer> places = new HashSet<>();
-        private final boolean plainCharacters;
-        private int @Nullable [] span;
-        private boolean inCodePoints;
+        private final SortedMap<Integer, DocumentText> found = new TreeMap<>();
 
-        TextSink(DocumentFormat format, String content, Selector wanted) {
+        TextSink(String content, Selector wanted) {
             super(content);
-            this.format = format;
-            this.content = content;
             this.wanted = wanted;
-            this.lines = new LineIndex(content);
-            this.plainCharacters = content.chars().noneMatch(c -> Character.isSurrogate((char) c));
-        }
-
-        @Override
-        void at(int start, int end) {
-            span = new int[]{start, end};
-            inCodePoints = false;
-        }
-
-        @Override
-        void atCodePoints(int start, int end) {
-            span = new int[]{start, end};
-            inCodePoints = !plainCharacters;
         }
 
         /** The list is replaced as a whole; the application splits it after decryption. */
         @Override
-        void addList(int document, String path, String text, List<String> elements) {
-            add(document, path, text);
+        void addList(int document, String path, String text, List<String> elements, int start, int end) {
+            add(document, path, text, start, end);
         }
 
         @Override
-        void add(int document, String path, String value) {
-            super.add(document, path, value);
-            int[] place = span;
-            span = null;
-            if (!wanted.test(document, path, value)) {
-                return;
+        void add(int document, String path, String value, int start, int end) {
+            super.add(document, path, value, start, end);
+            if (wanted.test(document, path, value)) {
+                found.putIfAbsent(start,
+                        new DocumentText(path, value, start, end, lines.line(start), lines.column(start)));
             }
-            if (place == null) {
-                found.add(new DocumentText(path, value, 0, -1, 1, 1));
-                return;
-            }
-            int start = inCodePoints ? content.offsetByCodePoints(0, place[0]) : place[0];
-            int end = inCodePoints ? content.offsetByCodePoints(0, place[1]) : place[1];
-            if (places.add(start)) {
-                found.add(text(path, value, start, end));
-            }
-        }
-
-        private DocumentText text(String path, String value, int start, int end) {
-            int line = lines.line(start);
-            int column = lines.column(start);
-            return switch (format) {
-                case JSON -> new DocumentText(path, value, start,
-                        content.charAt(start) == '"' ? JsonSource.endOfString(content, start) : endOfLiteral(start),
-                        line, column);
-                // The span includes a leading tag or anchor, so such a value cannot be replaced.
-                case YAML -> content.charAt(start) == '!' || content.charAt(start) == '&'
-                        ? new DocumentText(path, value, start, start - 1, line, column)
-                        : new DocumentText(path, value, start, withoutBlanks(start, end), line, column);
-                case PROPERTIES, TOML, XML, TEXT -> new DocumentText(path, value, start, end, line, column);
-            };
-        }
-
-        private int endOfLiteral(int start) {
-            int end = start;
-            while (end < content.length() && ",]} \t\r\n".indexOf(content.charAt(end)) < 0) {
-                end++;
-            }
-            return end;
-        }
-
-        /** Returns the end of a block scalar without trailing whitespace, which belongs to the document. */
-        private int withoutBlanks(int start, int end) {
-            int last = end;
-            while (last > start && Character.isWhitespace(content.charAt(last - 1))) {
-                last--;
-            }
-            return last;
         }
     }
 

@@ -23,10 +23,12 @@ final class JsonSource {
         int start = offset(parser);
         JsonToken first = parser.currentToken();
         if (first == JsonToken.VALUE_STRING) {
-            return SourceNode.scalar(Style.DOUBLE_QUOTED, start, endOfString(content, start));
+            return SourceNode.scalar(Style.DOUBLE_QUOTED, start, endOfString(content, start), parser.getString());
         }
         if (!first.isStructStart()) {
-            return SourceNode.scalar(Style.PLAIN, start, start + parser.getString().length());
+            String literal = parser.getString();
+            return SourceNode.scalar(Style.PLAIN, start, start + literal.length(),
+                    first == JsonToken.VALUE_NULL ? "" : literal);
         }
         boolean mapping = first == JsonToken.START_OBJECT;
         List<Entry> entries = new ArrayList<>();
@@ -38,9 +40,9 @@ final class JsonSource {
                 indicatorEnd = content.indexOf(':', endOfString(content, at)) + 1;
                 parser.nextToken();
             }
-            entries.add(new Entry(key, at, at, indicatorEnd, node(content, parser)));
+            entries.add(new Entry(key, at, at, indicatorEnd, node(content, parser), null));
         }
-        return new SourceNode(mapping ? Style.FLOW_MAPPING : Style.FLOW_LIST, start, start, offset(parser) + 1, "",
+        return SourceNode.collection(mapping ? Style.FLOW_MAPPING : Style.FLOW_LIST, start, offset(parser) + 1,
                 entries);
     }
 
@@ -49,7 +51,7 @@ final class JsonSource {
     }
 
     /** Returns the offset after the string that begins at an offset. */
-    static int endOfString(String content, int start) {
+    private static int endOfString(String content, int start) {
         int at = start + 1;
         while (content.charAt(at) != '"') {
             at += content.charAt(at) == '\\' ? 2 : 1;

@@ -1,11 +1,15 @@
 package dev.roster.server.config.format;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** An index of line starts, for repeated position lookups in one text. Lines end with LF, CR LF or CR. */
 public final class LineIndex {
     private final String text;
     private final int[] starts;
+
+    /** The second halves of surrogate pairs, so that a column is found without scanning a long line. */
+    private final int[] halves;
 
     public LineIndex(String text) {
         this.text = text;
@@ -22,6 +26,9 @@ public final class LineIndex {
             }
         }
         starts = Arrays.copyOf(found, count);
+        halves = text.codePointCount(0, text.length()) == text.length()
+                ? new int[0]
+                : IntStream.range(0, text.length()).filter(at -> Character.isLowSurrogate(text.charAt(at))).toArray();
     }
 
     /** Returns the line of a character, from 1. */
@@ -32,7 +39,12 @@ public final class LineIndex {
 
     /** Returns the column of a character within its line, from 1, in code points. */
     public int column(int offset) {
-        return text.codePointCount(starts[line(offset) - 1], Math.min(offset, text.length())) + 1;
+        return codePoints(Math.min(offset, text.length())) - codePoints(starts[line(offset) - 1]) + 1;
+    }
+
+    private int codePoints(int end) {
+        int found = Arrays.binarySearch(halves, end);
+        return end - (found >= 0 ? found : -found - 1);
     }
 
     /**

@@ -36,11 +36,11 @@ final class PropertiesCheck {
     static void read(String content, Sink sink) throws FlawFoundException {
         new Reading(content, false, (document, offset, key, value, start, end) -> {
             sink.moveTo(offset);
-            sink.at(start, end);
             if (key.endsWith(LIST)) {
-                sink.addList(document, key.substring(0, key.length() - LIST.length()), value.text(), value.elements());
+                sink.addList(document, key.substring(0, key.length() - LIST.length()), value.text(), value.elements(),
+                        start, end);
             } else {
-                sink.add(document, key, value.text());
+                sink.add(document, key, value.text(), start, end);
             }
         }).document();
     }
@@ -55,14 +55,14 @@ final class PropertiesCheck {
                     documents.add(new ArrayList<>());
                 }
                 documents.getLast().add(new SourceNode.Entry(key, previousEnd[0], offset, start,
-                        SourceNode.scalar(SourceNode.Style.PLAIN, start, end)));
+                        SourceNode.scalar(SourceNode.Style.PLAIN, start, end, value.text()), null));
                 previousEnd[0] = end;
             }).document();
         } catch (FlawFoundException e) {
             throw new IllegalArgumentException("not properties: " + e.getMessage(), e);
         }
-        return documents.stream().map(entries -> new SourceNode(SourceNode.Style.BLOCK_MAPPING,
-                entries.getFirst().start(), entries.getFirst().start(), entries.getLast().value().end(), "", entries))
+        return documents.stream().map(entries -> SourceNode.collection(SourceNode.Style.BLOCK_MAPPING,
+                entries.getFirst().start(), entries.getLast().value().end(), entries))
                 .toList();
     }
 

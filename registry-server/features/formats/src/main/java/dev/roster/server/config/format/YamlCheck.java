@@ -48,7 +48,10 @@ final class YamlCheck {
             + "most " + DocumentFormat.MAX_DEPTH + " deep";
 
     /** Only read after its construction, which takes longer than a short document. */
-    private static final Resolver RESOLVER = new Resolver();
+    static final Resolver RESOLVER = new Resolver();
+
+    /** Key tags that Spring Boot treats as strings; merge keys disappear when merged. */
+    static final Set<Tag> TEXTS = Set.of(Tag.STR, Tag.TIMESTAMP, Tag.MERGE);
 
     private YamlCheck() {}
 
@@ -157,9 +160,6 @@ final class YamlCheck {
     /** The first pass over one document. */
     private static final class Shape {
         private static final long UNDER_WAY = -1;
-
-        /** Key tags that Spring Boot treats as strings; merge keys disappear when merged. */
-        private static final Set<Tag> TEXTS = Set.of(Tag.STR, Tag.TIMESTAMP, Tag.MERGE);
 
         private static final Set<String> TRUTH = Set.of("true", "false", "yes", "no", "on", "off");
 

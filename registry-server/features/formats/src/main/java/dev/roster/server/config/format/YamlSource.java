@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.events.AliasEvent;
 import org.yaml.snakeyaml.events.CollectionEndEvent;
@@ -22,16 +23,13 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
-import org.yaml.snakeyaml.resolver.Resolver;
 
-/** Reads the source positions of valid YAML from parser events, because composed nodes no longer show aliases. */
+/** Reads valid YAML from parser events, because composed nodes no longer show aliases. */
 final class YamlSource {
     private final String text;
     private final Parser parser;
-    private final Resolver resolver = new Resolver();
-    private final YamlProperties.Scalars scalars = new YamlProperties.Scalars(YamlCheck.options());
-    private final Map<String, ScalarEvent> anchored = new HashMap<>();
-
+    private final Scalars scalars = new Scalars();
+    private final Map<String, SourceNode> anchored = new HashMap<>();
     /** The character offset of each code point, in which the parser counts; empty if both are the same. */
     private final int[] offsets;
     private int scalarEnd;
@@ -45,11 +43,12 @@ final class YamlSource {
                         .filter(at -> at == text.length() || !Character.isLowSurrogate(text.charAt(at))).toArray();
     }
 
+    /** Returns the top node of each document, which is a scalar if the document is empty. */
     static List<SourceNode> read(String content) {
         YamlSource source = new YamlSource(content);
         List<SourceNode> documents = new ArrayList<>();
         while (!source.parser.checkEvent(Event.ID.StreamEnd)) {
-            if (source.parser.getEvent() instanceof MappingStartEvent top) {
+            if (source.parser.getEvent() instanceof NodeEvent top) {
                 documents.add(source.node(top));
             }
         }
@@ -58,17 +57,22 @@ final class YamlSource {
 
     private SourceNode node(Event event) {
         int start = offset(event.getStartMark());
-        if (event instanceof CollectionStartEvent collection) {
-            return collection(collection, start);
-        }
         int end = offset(event.getEndMark());
-        if (!(event instanceof ScalarEvent scalar)) {
-            return SourceNode.scalar(Style.ALIAS, start, end);
+        SourceNode node = switch (event) {
+            case CollectionStartEvent collection -> collection(collection, start);
+            case ScalarEvent scalar -> scalar(scalar, start, end);
+            default -> new SourceNode(Style.ALIAS, start, start, end, "", List.of(), "", null,
+                    Objects.requireNonNull(anchored.get(((AliasEvent) event).getAnchor())));
+        };
+        if (!node.anchor().isEmpty()) {
+            // An anchor inside a collection is later than that of the collection.
+            anchored.merge(node.anchor(), node, (old, next) -> old.start() > next.start() ? old : next);
         }
-        if (scalar.getAnchor() != null) {
-            anchored.put(scalar.getAnchor(), scalar);
-        }
-        int valueStart = Math.min(end, afterProperties(scalar, scalar.getTag() != null, start));
+        return node;
+    }
+
+    private SourceNode scalar(ScalarEvent scalar, int start, int end) {
+        int valueStart = afterProperties(scalar, scalar.getTag() != null, start, end);
         Style style = switch (scalar.getScalarStyle()) {
             case SINGLE_QUOTED -> Style.SINGLE_QUOTED;
             case DOUBLE_QUOTED -> Style.DOUBLE_QUOTED;
@@ -76,7 +80,12 @@ final class YamlSource {
             default -> Style.PLAIN;
         };
         scalarEnd = style == Style.BLOCK_SCALAR ? endOfBlockScalar(valueStart, end) : end;
-        return new SourceNode(style, start, valueStart, scalarEnd, anchor(scalar), List.of());
+        Tag tag = scalar.getTag() == null || scalar.getTag().equals("!")
+                ? YamlCheck.RESOLVER.resolve(NodeId.scalar, scalar.getValue(),
+                        scalar.getImplicit().canOmitTagInPlainScalar())
+                : new Tag(scalar.getTag());
+        return new SourceNode(style, start, valueStart, scalarEnd, anchor(scalar), List.of(), scalars.text(tag, scalar),
+                tag, null);
     }
 
     /** Empty lines at the end belong to a block scalar only if its header has a plus sign. */
@@ -95,7 +104,7 @@ final class YamlSource {
 
     private SourceNode collection(CollectionStartEvent event, int start) {
         boolean mapping = event instanceof MappingStartEvent;
-        int valueStart = afterProperties(event, event.getTag() != null, start);
+        int valueStart = afterProperties(event, event.getTag() != null, start, text.length());
         // A single pair in a flow list has no braces.
         boolean bracket = event.isFlow() && text.startsWith(mapping ? "{" : "[", valueStart);
         int at = bracket ? valueStart + 1 : valueStart;
@@ -109,36 +118,34 @@ final class YamlSource {
             }
             String key = "[" + entries.size() + "]";
             int indicatorEnd = event.isFlow() ? entryStart : entryStart + 1;
-            if (mapping) {
-                int keyEnd = node(next).end();
-                key = key(next);
+            SourceNode keyNode = mapping ? node(next) : null;
+            if (keyNode != null) {
+                int keyEnd = keyNode.end();
+                key = key(keyNode.resolved());
                 indicatorEnd = text.startsWith(":", skipSpace(keyEnd)) ? skipSpace(keyEnd) + 1 : keyEnd;
                 next = parser.getEvent();
             }
             SourceNode value = node(next);
             if (value.start() == value.end()) {
-                value = SourceNode.scalar(Style.PLAIN, indicatorEnd, indicatorEnd);
+                value = SourceNode.scalar(Style.PLAIN, indicatorEnd, indicatorEnd, "");
                 scalarEnd = indicatorEnd;
             }
-            entries.add(new Entry(key, previousEnd, entryStart, indicatorEnd, value));
+            entries.add(new Entry(key, previousEnd, entryStart, indicatorEnd, value, keyNode));
             at = value.end();
         }
         Style flow = mapping ? Style.FLOW_MAPPING : Style.FLOW_LIST;
         Style block = mapping ? Style.BLOCK_MAPPING : Style.BLOCK_LIST;
         return new SourceNode(event.isFlow() ? flow : block, start, valueStart,
-                bracket ? offset(next.getEndMark()) : at, anchor(event), entries);
+                bracket ? offset(next.getEndMark()) : at, anchor(event), entries, "",
+                event.getTag() == null ? null : new Tag(event.getTag()), null);
     }
 
-    private String key(Event event) {
-        ScalarEvent key = event instanceof AliasEvent alias
-                ? Objects.requireNonNull(anchored.get(alias.getAnchor()))
-                : (ScalarEvent) event;
-        Tag tag = key.getTag() == null || key.getTag().equals("!")
-                ? resolver.resolve(NodeId.scalar, key.getValue(), key.getImplicit().canOmitTagInPlainScalar())
-                : new Tag(key.getTag());
-        return Tag.MERGE.equals(tag)
-                ? key.getValue()
-                : scalars.key(new ScalarNode(tag, key.getValue(), null, null, key.getScalarStyle()));
+    /** Keys that are no strings stand in brackets, as in Spring. */
+    private static String key(SourceNode key) {
+        if (Tag.NULL.equals(key.tag())) {
+            return "[null]";
+        }
+        return YamlCheck.TEXTS.contains(key.tag()) ? key.text() : "[" + key.text() + "]";
     }
 
     private static String anchor(NodeEvent event) {
@@ -146,15 +153,15 @@ final class YamlSource {
     }
 
     /** Skips the anchor and the tag of a node. */
-    private int afterProperties(NodeEvent event, boolean tagged, int start) {
+    private int afterProperties(NodeEvent event, boolean tagged, int start, int end) {
         int at = start;
         for (int left = (event.getAnchor() == null ? 0 : 1) + (tagged ? 1 : 0); left > 0; left--) {
-            while (at < text.length() && !Character.isWhitespace(text.charAt(at))) {
+            while (at < end && !Character.isWhitespace(text.charAt(at))) {
                 at++;
             }
             at = skipSpace(at);
         }
-        return at;
+        return Math.min(at, end);
     }
 
     /** Skips white space and comments. */
@@ -177,5 +184,21 @@ final class YamlSource {
 
     private int offset(Mark mark) {
         return offsets.length == 0 ? mark.getIndex() : offsets[mark.getIndex()];
+    }
+
+    /** Converts scalars to text. Timestamps stay as written, as in Spring Boot. */
+    private static final class Scalars extends SafeConstructor {
+
+        Scalars() {
+            super(YamlCheck.options());
+        }
+
+        String text(Tag tag, ScalarEvent scalar) {
+            if (Tag.BOOL.equals(tag) || Tag.INT.equals(tag) || Tag.FLOAT.equals(tag)) {
+                ScalarNode node = new ScalarNode(tag, scalar.getValue(), null, null, scalar.getScalarStyle());
+                return String.valueOf(getConstructor(node).construct(node));
+            }
+            return Tag.NULL.equals(tag) ? "" : scalar.getValue();
+        }
     }
 }

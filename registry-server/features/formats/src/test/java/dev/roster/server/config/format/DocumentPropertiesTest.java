@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class DocumentPropertiesTest {
 
@@ -45,6 +46,11 @@ class DocumentPropertiesTest {
     }
 
     @Test
+    void anAliasStandsForTheLastAnchorOfItsName() {
+        assertThat(read(DocumentFormat.YAML, "a: &x [&x 1]\nb: *x\n")).containsExactly("0 a[0]=1 @1:8", "0 b=1 @2:1");
+    }
+
+    @Test
     void tellsDocumentsApart() {
         assertThat(read(DocumentFormat.YAML, "a: 1\n---\n---\na: 2\n")).containsExactly("0 a=1 @1:1", "2 a=2 @4:1");
         assertThat(read(DocumentFormat.PROPERTIES, "a=1\n#---\na=2\n")).containsExactly("0 a=1 @1:1", "1 a=2 @3:1");
@@ -64,6 +70,42 @@ class DocumentPropertiesTest {
                 read(DocumentFormat.JSON, "{\"a\": {\"b\": [1.50, \"x\", {\"c\": null}]},\n  \"d\": true, \"e\": {}}"))
                 .containsExactly("0 a.b[0]=1.50 @1:14", "0 a.b[1]=x @1:20", "0 a.b[2].c= @1:26", "0 d=true @2:3",
                         "0 e= @2:14");
+    }
+
+    @Test
+    void writesOutAnAnchoredValueAndNothingThatOnlyLooksLikeIt() {
+        String yaml = """
+                a: &p "se\\x63ret" # &p secret
+                b: [*p, 'x *p y']
+                c: &n 0123
+                d: *n
+                ---
+                e: &p other
+                f: *p
+                """;
+
+        assertThat(DocumentTexts.withoutAnchors(yaml,
+                DocumentTexts.find(DocumentFormat.YAML, yaml, value -> !value.equals("other")).texts())).isEqualTo("""
+                a: "secret" # &p secret
+                b: ["secret", 'x *p y']
+                c: 0123
+                d: 0123
+                ---
+                e: &p other
+                f: *p
+                """);
+    }
+
+    @Test
+    @Timeout(20)
+    void placesTheValuesOfOneLongLineWithEmoji() {
+        String content = "{\"a\": [" + "\"😀 and some text\",".repeat(44_999) + "\"last\"]}";
+
+        for (DocumentFormat format : List.of(DocumentFormat.JSON, DocumentFormat.YAML)) {
+            assertThat(DocumentTexts.find(format, content, _ -> true).texts().getLast())
+                    .isEqualTo(new DocumentTexts.DocumentText("a[44999]", "last", content.length() - 8,
+                            content.length() - 2, 1, 8 + 18 * 44_999));
+        }
     }
 
     @Test
