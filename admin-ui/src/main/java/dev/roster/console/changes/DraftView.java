@@ -71,7 +71,7 @@ record DraftView(Draft draft, @Nullable DiffView diff, ConfigCheck check) {
     }
 
     public boolean hasFindings() {
-        return !check.findings().isEmpty() || !check.hints().isEmpty();
+        return !check.findings().isEmpty() || !check.hints().isEmpty() || check.olderWarnings() > 0;
     }
 
     private static Optional<String> after(ChangeSet set, ChangeSetDraft draft, Documents documents) {

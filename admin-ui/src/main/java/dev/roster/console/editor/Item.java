@@ -55,7 +55,13 @@ record Item(Api api, String namespace, String name) {
     }
 
     ConfigCheck check(ConfigFormat format, String text) {
-        return api.ask(post("/check").body(new PublishRequest(format, text, null)), ConfigCheck.class);
+        return check(format, text, false);
+    }
+
+    /** @param allLines whether to list the warnings about unchanged lines too */
+    ConfigCheck check(ConfigFormat format, String text, boolean allLines) {
+        return api.ask(post("/check").query("allLines", allLines).body(new PublishRequest(format, text, null)),
+                ConfigCheck.class);
     }
 
     /** Returns the form with the marker of a secret before each new plain password. */

@@ -34,7 +34,7 @@ record Preview(DiffView diff, boolean unchanged, @Nullable ConfigCheck check, @N
             flaw = new EditFlaw(409, "content", "editor.flaw.conflict", null, mark, 1);
         } else {
             try {
-                check = item.check(form.format(), text);
+                check = item.check(form.format(), text, unchanged);
             } catch (RefusedException e) {
                 flaw = EditFlaw.of(e);
             } catch (ServerAwayException e) {

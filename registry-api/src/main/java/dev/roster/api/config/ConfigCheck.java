@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param forecasts what the applications that read the item expect the changes to do
  * @param rejections the running clients that will reject a document; null if none is known
  * @param secrets advice about the passwords of the document; null if there is none
+ * @param olderWarnings how many warnings are left out, because their lines are unchanged and had them before
  */
 public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints,
         @Nullable ConfigComparison comparison, List<ConfigOverride> overrides, List<Integer> uncertainLines,
         List<PropertyForecast> forecasts, @Nullable List<ClientRejection> rejections,
-        @Nullable SecretAdvice secrets) {
+        @Nullable SecretAdvice secrets, Integer olderWarnings) {
 
     public ConfigCheck {
         findings = List.copyOf(findings);
@@ -29,10 +30,11 @@ public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, Lis
         overrides = overrides == null ? List.of() : List.copyOf(overrides);
         uncertainLines = uncertainLines == null ? List.of() : List.copyOf(uncertainLines);
         forecasts = forecasts == null ? List.of() : List.copyOf(forecasts);
+        olderWarnings = olderWarnings == null ? 0 : olderWarnings;
     }
 
     /** Creates one without hints. */
     public ConfigCheck(boolean publishable, List<ConfigFinding> findings) {
-        this(publishable, findings, List.of(), null, List.of(), List.of(), List.of(), null, null);
+        this(publishable, findings, List.of(), null, List.of(), List.of(), List.of(), null, null, 0);
     }
 }

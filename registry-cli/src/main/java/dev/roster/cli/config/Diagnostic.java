@@ -89,6 +89,10 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         rejections.stream().filter(one -> !isMoved(api, one.missing(), document, together))
                 .forEach(one -> all.add(of(file, Severity.ERROR, describe(one))));
         repeatsAFailure(api, document).ifPresent(all::add);
+        if (check.olderWarnings() > 0) {
+            all.add(of(file, Severity.NOTE, check.olderWarnings() + " older warning(s) about unchanged lines."
+                    + " 'config check --all-lines' lists them."));
+        }
         Optional.ofNullable(check.comparison()).ifPresent(comparison -> all.addAll(losses(file, comparison)));
         Optional.ofNullable(check.secrets()).map(SecretAdvice::notice)
                 .ifPresent(notice -> all.add(of(file, Severity.NOTE, notice)));
@@ -160,7 +164,7 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
 
     private static ConfigCheck request(NamespaceApi api, Document document, boolean allLines) {
         return api.ask(api.withText(api.post("/configs/{item}/check", document.item())).readOnly()
-                .query("changedLines", !allLines)
+                .query("allLines", allLines)
                 .body(new PublishRequest(document.format(), document.text(), null, null)), ConfigCheck.class);
     }
 

@@ -337,9 +337,10 @@ class DocumentCommandsTest extends CommandTest {
         assertThat(roster(0, "config publish - --item=copy --format=yaml")).contains("password is stored as plain")
                 .doesNotContain("hunter");
 
-        assertThat(roster(0, "config set copy a=1")).doesNotContain("warning");
+        assertThat(roster(0, "config set copy a=1")).contains("note: 1 older warning").doesNotContain("warning:");
         write("copy.yaml", "password: '{secret}hunter22'\nSHOP_NAME: a\na: 1\n");
-        assertThat(roster(0, "config check ./copy.yaml --strict")).contains("note: Rotate", "older backups");
+        assertThat(roster(0, "config check ./copy.yaml --strict")).contains("note: Rotate", "older backups",
+                "note: 1 older warning");
         assertThat(roster(1, "config check ./copy.yaml --strict --all-lines")).contains("SHOP_NAME");
         assertThat(roster(0, "config publish ./copy.yaml --force")).contains("note: Rotate");
     }

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Misspelled markers and unfinished merges are rejected, however they are written. */
 class MistakesApiTest extends NamespaceTest {
@@ -63,12 +66,27 @@ class MistakesApiTest extends NamespaceTest {
     }
 
     @Test
-    void aCheckCanLeaveOutTheWarningsAboutUnchangedLines() {
-        admin().publish("orders", "properties", "SHOP_NAME=a\nspring.profiles.active=b\n");
-        String next = "{" + document("properties", "SHOP_SIZE=1\nSHOP_NAME=a\nspring.profiles.active=b\n") + "}";
+    void warnsAboutAnUnchangedLineThatAChangeMakesWrong() {
+        String flags = "flags:\n  limit:\n    state: ENABLED\n    variants: {a: %s}\n";
+        admin().publish("roster.flags.application", "yaml", flags.formatted("1"));
 
-        assertThat(admin().ok("POST", "/configs/orders/check", next).get("hints")).hasSize(3);
-        assertThat(admin().ok("POST", "/configs/orders/check?changedLines=true", next).get("hints")).singleElement()
-                .asString().contains("SHOP_SIZE");
+        assertThat(admin().ok("POST", "/configs/roster.flags.application/check",
+                "{" + document("yaml", flags.formatted("one")) + "}").get("hints")).singleElement().asString()
+                .contains("changes its type");
+    }
+
+    @Test
+    void warnsAboutChangedLinesAndCountsTheOlderWarnings() {
+        String old = IntStream.range(0, 30).mapToObj("SHOP_%d=a\n"::formatted).collect(Collectors.joining());
+        admin().publish("orders", "properties", old);
+        String next = "{" + document("properties", old + "SHOP_SIZE=1\n") + "}";
+
+        JsonNode check = admin().ok("POST", "/configs/orders/check", next);
+
+        assertThat(check.get("hints")).singleElement().asString().contains("SHOP_SIZE");
+        assertThat(check.get("olderWarnings").asInt()).isEqualTo(30);
+        assertThat(admin().ok("POST", "/configs/orders/check?allLines=true", next).get("hints")).hasSize(31);
+        assertThat(admin().ok("PUT", "/configs/orders", next).get("hints")).singleElement().asString()
+                .contains("SHOP_SIZE");
     }
 }

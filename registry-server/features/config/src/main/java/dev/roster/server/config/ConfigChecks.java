@@ -32,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,16 +110,19 @@ public final class ConfigChecks {
      * @param passwords the new plain passwords that a marker would protect; none in a namespace that follows Git
      * @param toRotate the properties that were plain text, and become a secret or a reference
      * @param notice the advice to rotate them, null if there are none
+     * @param olderFindings those that are left out because they concern no change
+     * @param olderHints how many hints are left out for the same reason
      */
     public record Result(boolean publishable, List<CheckFinding> findings, List<DocumentError> hints,
-            List<DocumentText> passwords, List<String> toRotate, @Nullable String notice) {
+            List<DocumentText> passwords, List<String> toRotate, @Nullable String notice,
+            List<CheckFinding> olderFindings, int olderHints) {
         public Result {
             findings = List.copyOf(findings);
             hints = List.copyOf(hints);
         }
     }
 
-    /** Returns the lint warnings about a document that has just been published, and those about its new plain passwords. */
+    /** Returns the warnings about the changed lines of a document that has just been published. */
     public List<DocumentError> hints(Publication document, Release published) {
         ReadView view = store.view();
         ConfigView items = new ConfigView(view);
@@ -130,7 +134,8 @@ public final class ConfigChecks {
         Set<String> stillPlain = passwords.isEmpty()
                 ? Set.of()
                 : paths(PlainPasswords.find(document.format(), published.content()));
-        return Stream.concat(LintWarnings.of(document.format(), document.content()).stream(),
+        return Stream.concat(LintWarnings.all(document.format(), document.content()).stream()
+                .filter(one -> change.hasChanged(one.line())).limit(MAX_FINDINGS),
                 change.warnings(passwords.stream().filter(one -> stillPlain.contains(one.path())).toList()).stream())
                 .toList();
     }
@@ -148,37 +153,21 @@ public final class ConfigChecks {
      *     password
      */
     public Result check(Caller caller, ItemKey item, Publication document, ItemReaders readers) {
-        return check(caller, item, document, readers, false);
+        return check(caller, item, document, readers, true);
     }
 
     /**
      * Validates a document in the same way.
      *
-     * @param changedLines whether to leave out the warnings about lines that the current version has too
+     * @param allLines whether to include the warnings about unchanged lines that the current version gets too
      */
-    public Result check(Caller caller, ItemKey item, Publication document, ItemReaders readers, boolean changedLines) {
+    public Result check(Caller caller, ItemKey item, Publication document, ItemReaders readers, boolean allLines) {
         caller.require(Role.READER, item.place());
         ReadView view = store.view();
         Mistakes.requireNoNew(view, item, document);
-        DocumentChecks checks = of(view, tokens(vault, caller::readsSecrets),
-                other -> caller.may(Role.READER, other.place()), readsMetadata(caller, item.namespace()));
-        List<String> applications = new ArrayList<>(readers.applications());
-        boolean shared = isShared(item.name().value());
-        if (shared) {
-            applications.addAll(CatalogReader.applications(view, item.namespace()));
-        }
-        List<CheckFinding> findings = new ArrayList<>(checks.check(item.namespace(), item.name().value(),
-                document.format(), KeptSecrets.withoutExceptions(document.format(), document.content()),
-                new ItemReaders(applications, readers.sample() && !shared, readers.areAll(), readers.leftovers())));
-        List<DocumentError> hints = new ArrayList<>(LintWarnings.of(document.format(), document.content()));
-        for (CheckFinding one : checks.checkKind(item.namespace(), item.name().value(), document.format(),
-                document.content(), scope -> caller.may(Role.READER, scope))) {
-            if (one.rejects()) {
-                findings.add(one);
-            } else if (hints.size() < MAX_FINDINGS) {
-                hints.add(new DocumentError(one.line(), one.column(), one.problem(), one.expected()));
-            }
-        }
+        Remarks remarks = remarks(view, caller, item, document.format(), document.content(), readers);
+        List<CheckFinding> findings = remarks.findings();
+        List<DocumentError> hints = remarks.hints();
         Set<String> reported = new HashSet<>(checkSecrets(view, caller, item, document, findings, hints));
         DocumentChange change = new DocumentChange(view, item, document);
         List<DocumentText> passwords = change.newPasswords().stream().filter(one -> !reported.contains(one.path()))
@@ -186,20 +175,60 @@ public final class ConfigChecks {
         hints.addAll(change.warnings(passwords));
         reported.addAll(paths(passwords));
         hints.addAll(change.possibleRenames(reported));
-        if (changedLines) {
-            Set<Integer> changed = change.changedLines();
-            hints.removeIf(one -> !changed.contains(one.line()));
-            findings.removeIf(one -> !one.rejects() && one.kind() != CheckFinding.Kind.WRONG_TYPE
-                    && !changed.contains(one.line()));
+        // A change can cause a warning elsewhere, as when it removes the last placeholder for a property.
+        boolean mayHaveOlder = !allLines
+                && Stream.concat(findings.stream().map(CheckFinding::line), hints.stream().map(DocumentError::line))
+                        .anyMatch(line -> !change.hasChanged(line));
+        Set<String> known = new ConfigView(view).findRelease(item).filter(_ -> mayHaveOlder)
+                .map(old -> remarks(view, caller, item, old.entry().format(), old.content(), readers).problems())
+                .orElse(Set.of());
+        BiPredicate<Integer, String> isOlder = (line, problem) -> known.contains(problem) && !change.hasChanged(line);
+        Predicate<CheckFinding> older = one -> !one.rejects() && one.kind() != CheckFinding.Kind.WRONG_TYPE
+                && isOlder.test(one.line(), one.problem());
+        List<CheckFinding> shown = findings.stream().filter(older.negate()).toList();
+        if (shown.size() > MAX_FINDINGS) {
+            shown = shown.stream().sorted(Comparator.comparing(one -> !one.rejects())).limit(MAX_FINDINGS).toList();
         }
-        if (findings.size() > MAX_FINDINGS) {
-            findings = findings.stream().sorted(Comparator.comparing(one -> !one.rejects())).limit(MAX_FINDINGS)
-                    .toList();
-        }
+        List<DocumentError> newHints = hints.stream().filter(one -> !isOlder.test(one.line(), one.problem())).toList();
         List<String> toRotate = change.newlyProtected();
-        return new Result(findings.stream().noneMatch(CheckFinding::rejects), findings, hints,
-                change.followsGit() ? List.of() : passwords, toRotate,
-                toRotate.isEmpty() ? null : rotationNotice(String.join(", ", toRotate), change.followsGit()));
+        return new Result(shown.stream().noneMatch(CheckFinding::rejects), shown,
+                newHints.stream().limit(MAX_FINDINGS).toList(), change.followsGit() ? List.of() : passwords, toRotate,
+                toRotate.isEmpty() ? null : rotationNotice(String.join(", ", toRotate), change.followsGit()),
+                findings.stream().filter(older).toList(), hints.size() - newHints.size());
+    }
+
+    /** What the rules find in a text, whatever it replaces. The lists are mutable. */
+    private record Remarks(List<CheckFinding> findings, List<DocumentError> hints) {
+        Set<String> problems() {
+            return Stream
+                    .concat(findings.stream().map(CheckFinding::problem), hints.stream().map(DocumentError::problem))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    private Remarks remarks(ReadView view, Caller caller, ItemKey item, DocumentFormat format, String content,
+            ItemReaders readers) {
+        DocumentChecks checks = of(view, tokens(vault, caller::readsSecrets),
+                other -> caller.may(Role.READER, other.place()), readsMetadata(caller, item.namespace()));
+        List<String> applications = new ArrayList<>(readers.applications());
+        boolean shared = isShared(item.name().value());
+        if (shared) {
+            applications.addAll(CatalogReader.applications(view, item.namespace()));
+        }
+        List<CheckFinding> findings = new ArrayList<>(checks.check(item.namespace(), item.name().value(), format,
+                KeptSecrets.withoutExceptions(format, content),
+                new ItemReaders(applications, readers.sample() && !shared, readers.areAll(), readers.leftovers())));
+        List<DocumentError> hints = new ArrayList<>(LintWarnings.all(format, content));
+        for (CheckFinding one : checks.checkKind(item.namespace(), item.name().value(), format, content,
+                scope -> caller.may(Role.READER, scope))) {
+            if (one.rejects()) {
+                findings.add(one);
+            } else {
+                hints.add(new DocumentError(one.line(), one.column(), one.problem(), one.expected()));
+            }
+        }
+        ReferenceRules.warning(content).ifPresent(hints::add);
+        return new Remarks(findings, hints);
     }
 
     /** Returns the advice to rotate values that are no longer plain text. */
@@ -230,7 +259,6 @@ public final class ConfigChecks {
                         text -> hints.add(new DocumentError(text.line(), text.column(), text.path() + " stays a secret",
                                 SecretText.MARK + " before the value, or " + SecretText.NOT_SECRET
                                         + " to store it as plain text")));
-        ReferenceRules.warning(document.content()).ifPresent(hints::add);
         if (caller.may(Role.EDITOR, item.place())) {
             try {
                 String kept = secrets.mark(secrets.restoreReferences(document)).content();

@@ -35,6 +35,7 @@ public final class DocumentChange {
     private final Supplier<Optional<Release>> replaced;
     private @Nullable Map<String, Set<String>> oldValues;
     private @Nullable List<DocumentProperty> properties;
+    private @Nullable Set<Integer> changedLines;
 
     /** Compares with the item's current version. Checks no access. */
     public DocumentChange(ReadView view, ItemKey item, Publication document) {
@@ -106,8 +107,15 @@ public final class DocumentChange {
                 || ReferenceMarker.begins(value);
     }
 
-    /** Returns the numbers of the lines that are new, or whose property is, as below a renamed key. */
-    Set<Integer> changedLines() {
+    /** Returns whether a line is new, or its property is, as below a renamed key. */
+    boolean hasChanged(int line) {
+        if (changedLines == null) {
+            changedLines = changedLines();
+        }
+        return changedLines.contains(line);
+    }
+
+    private Set<Integer> changedLines() {
         Set<String> published = replaced.get().stream().flatMap(old -> old.content().lines())
                 .collect(Collectors.toSet());
         List<String> lines = document.content().lines().toList();

@@ -41,10 +41,12 @@ import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.RequiresRole;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -90,16 +92,16 @@ final class DocumentCheckController {
     @NotAudited(because = "nothing is published")
     ConfigCheck check(Caller authenticated, @PathVariable String namespace, @PathVariable String item,
             @RequestParam(defaultValue = "true") boolean compareSecrets,
-            @RequestParam(defaultValue = "false") boolean changedLines,
+            @RequestParam(defaultValue = "false") boolean allLines,
             @RequestParam(defaultValue = "false") boolean mark, @RequestBody PublishRequest request) {
         Caller caller = compareSecrets ? authenticated : authenticated.withoutSecrets();
         ItemKey key = ConfigController.key(namespace, item);
         Publication document = PublicationReader.publication("", request.format(), request.content(),
                 request.comment());
         Readers readers = clients.readers(caller, key);
+        Supplier<Boolean> others = SingletonSupplier.of(() -> hasProtocolClients(caller, key));
         ConfigChecks.Result result = checks.check(caller, key, document, new ItemReaders(readers.applications(),
-                readers.sample(), () -> readers.allNamed() && !hasProtocolClients(caller, key), Leftovers::find),
-                changedLines);
+                readers.sample(), () -> readers.allNamed() && !others.get(), Leftovers::find), allLines);
         List<Target> targets = readers.known().stream()
                 .flatMap(reader -> Target.ifValid(key.namespace(), reader.application(), reader.profiles()).stream())
                 .toList();
@@ -125,7 +127,8 @@ final class DocumentCheckController {
                 review == null ? List.of() : review.uncertainLines(),
                 forecasts.of(caller, key.namespace(), readers.applications(), changed).stream()
                         .map(DocumentCheckController::forecast).toList(),
-                Previews.orNull(rejections), advice(result, document, mark));
+                Previews.orNull(rejections), advice(result, document, mark),
+                withoutUsed(caller, key, result.olderFindings()).size() + result.olderHints());
     }
 
     private static @Nullable SecretAdvice advice(ConfigChecks.Result result, Publication document, boolean mark) {

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
  *
  * @param applications those whose clients report that they read it
  * @param sample whether only some of these clients were seen
- * @param areAll whether it has no other clients, such as those of other protocols; may block, and is asked at most once
+ * @param areAll whether it has no other clients, such as those of other protocols; may block
  * @param leftovers finds out whether a property belongs to a client that the starter replaces
  */
 public record ItemReaders(List<String> applications, boolean sample, BooleanSupplier areAll,

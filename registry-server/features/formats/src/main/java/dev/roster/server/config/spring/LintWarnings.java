@@ -44,9 +44,13 @@ public final class LintWarnings {
 
     private LintWarnings() {}
 
-    /** Returns the warnings for a publishable document. */
-    @SuppressWarnings("MixedMutabilityReturnType")
+    /** Returns the first warnings for a publishable document. */
     public static List<DocumentError> of(DocumentFormat format, String content) {
+        return all(format, content).stream().limit(MOST).toList();
+    }
+
+    /** Returns them without that limit, for a caller that selects among them. */
+    public static List<DocumentError> all(DocumentFormat format, String content) {
         List<DocumentError> found = new ArrayList<>(format.surprises(content));
         if (!SPRING.matcher(content).find() && !UPPER_SNAKE.matcher(content).find()) {
             return found;
@@ -71,6 +75,6 @@ public final class LintWarnings {
                 });
             }
         }
-        return found.stream().limit(MOST).toList();
+        return found;
     }
 }
