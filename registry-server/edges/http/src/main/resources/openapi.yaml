@@ -2839,9 +2839,9 @@ paths:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
         - $ref: '#/components/parameters/compareSecrets'
-        - name: changedLines
+        - name: allLines
           in: query
-          description: Whether to leave out the warnings about lines that the current version has too
+          description: Whether to list the older warnings too, instead of counting them
           schema: {type: boolean, default: false}
         - name: mark
           in: query
@@ -4531,6 +4531,12 @@ paths:
           in: query
           description: What names of properties must begin with
           schema: {type: string, maxLength: 200}
+        - name: running
+          in: query
+          description: |
+            Whether to add what the running instances use: those with the given `profiles`, or the one that `instance` names. Fails with
+            404 for an application or instance that the namespace does not know
+          schema: {type: boolean, default: false}
         - name: asWritten
           in: query
           description: Whether keys and values stay as they are written. Spring reads `1.10` as 1.1, and `NO` as false
@@ -4676,10 +4682,11 @@ paths:
         bounded amount of documents. If some are left, `nextCursor` leads to a response that has and counts their properties only.
         Role reader.
       parameters:
-        - {name: text, in: query, required: true, example: redis, description: 'What is looked for anywhere in a name or value, ignoring case; `*` stands for one part of the path of a property', schema: {type: string, minLength: 1, maxLength: 200}}
+        - {name: text, in: query, required: true, example: redis, description: 'What is looked for anywhere in a name or value, ignoring case; a property is found in any spelling, and `*` stands for one part of its path', schema: {type: string, minLength: 1, maxLength: 200}}
         - {name: namespace, in: query, description: 'Where to search; everywhere if absent', schema: {type: string}}
         - {name: limit, in: query, description: 'Maximum hits of each list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 20}}
         - {name: offset, in: query, description: 'How many hits of each list to leave out first', schema: {type: integer, format: int32, minimum: 0, default: 0}}
+        - {name: readers, in: query, description: 'Whether to find the applications that read the property, which takes longer', schema: {type: boolean, default: true}}
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
@@ -4907,8 +4914,8 @@ paths:
       tags: [configuration]
       summary: Search configuration
       description: |
-        In the current versions of all items. `text`: lines that contain it, ignoring case. `path`: properties
-        with that path or below it, in which `*` stands for one part; together with `text` those whose value contains it. `label`: in items
+        In the current versions of all items. `text`: lines that contain it, ignoring case, or that set or refer to a property of that name. `path`: properties
+        with that path in any spelling, or below it, in which `*` stands for one part; together with `text` those whose value contains it. `label`: in items
         with that label; alone, those items by their first line. A page
         reads a bounded amount of documents: it may hold few or no hits and yet have a `nextCursor`. Role reader.
       parameters:
@@ -10973,6 +10980,15 @@ components:
         properties: {type: array, items: {$ref: '#/components/schemas/ConfigHit'}, description: 'Whose path or value has it, and lines of documents without properties; by namespace, item and line'}
         searchedItems: {type: integer, format: int32, description: 'How many documents were read for this response'}
         nextCursor: {type: string, description: 'Leads to the properties of the documents that were not read yet, absent if all were'}
+        readers: {type: array, items: {$ref: '#/components/schemas/ReaderHit'}, description: 'The applications that read a property of this name, or one below it; by namespace and name'}
+    ReaderHit:
+      type: object
+      required: [namespace, application, properties, newest]
+      properties:
+        namespace: {type: string}
+        application: {type: string}
+        properties: {type: array, maxItems: 5, items: {type: string}, description: 'The names by which it reads the property, or those below it'}
+        newest: {type: boolean, description: 'False if only an earlier build reads it, which may still run'}
     HitCount:
       type: object
       required: [namespace, services, instances, items, properties]
@@ -10982,6 +10998,7 @@ components:
         instances: {type: integer, format: int32, description: 'How many instances'}
         items: {type: integer, format: int32, description: 'How many items'}
         properties: {type: integer, format: int32, description: 'How many properties and lines, in the documents that were read for this response'}
+        readers: {type: integer, format: int32, description: 'How many applications that read the property'}
     ServiceHit:
       type: object
       required: [namespace, name, need, instances, healthy]
@@ -11782,6 +11799,7 @@ components:
         forecasts: {type: array, items: {$ref: '#/components/schemas/PropertyForecast'}}
         rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}, description: Running clients that will reject a document; left out if none is known}
         secrets: {$ref: '#/components/schemas/SecretAdvice'}
+        olderWarnings: {type: integer, format: int32, description: 'How many warnings are left out, because their lines are unchanged and had them before'}
     PlainPasswordList:
       type: object
       required: [items, complete, followsGit]
@@ -12412,6 +12430,23 @@ components:
         springBoot: {type: string, description: 'Version of Spring Boot by whose rules this was decided, that of the server'}
         otherSpringBoot: {type: array, maxItems: 20, items: {type: string}, description: 'Other versions, but for patches, that registered instances of the application have: their rules may differ'}
         documents: {type: array, items: {$ref: '#/components/schemas/EffectiveDocument'}, description: 'Those that do not count, or that only the application can decide on'}
+        running: {$ref: '#/components/schemas/RunningValues'}
+    RunningValues:
+      type: object
+      required: [instances, values, complete]
+      properties:
+        instances: {type: integer, format: int32, description: How many report on the configuration}
+        values: {type: array, items: {$ref: '#/components/schemas/InstanceValue'}, description: 'Where they differ from it, by property'}
+        complete: {type: boolean, description: 'Whether all instances, and all that they have to report, are covered'}
+    InstanceValue:
+      type: object
+      required: [property, instances, state]
+      properties:
+        property: {type: string}
+        instances: {type: array, items: {type: string}, description: Their ids}
+        state: {$ref: '#/components/schemas/PropertyState', description: '`in_effect` if they have other versions or profiles; otherwise what they report'}
+        value: {$ref: '#/components/schemas/PropertyOrigin', description: 'What their items give them; with `needs_restart`, the value before the last change. Absent if there is none, or if it is overridden'}
+        detail: {type: string, description: The reason}
     EffectiveDocument:
       type: object
       required: [item, version, number, line, column, active, open]

@@ -3,7 +3,9 @@ package dev.roster.internal;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.EffectiveConfig;
 import dev.roster.api.config.EffectiveProperty;
+import dev.roster.api.config.InstanceValue;
 import dev.roster.api.config.PropertyOrigin;
+import dev.roster.api.config.RunningValues;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Masks a response to {@code secrets=cipher} for display. Unlike {@code secrets=masked}, this leaves references readable. */
 public final class CipherMask {
@@ -67,7 +70,16 @@ public final class CipherMask {
     public static EffectiveConfig mask(EffectiveConfig config) {
         return new EffectiveConfig(config.namespace(), config.application(), config.profiles(), config.revision(),
                 config.items(), config.properties().stream().map(CipherMask::mask).toList(), config.complete(),
-                config.springBoot(), config.otherSpringBoot(), config.documents());
+                config.springBoot(), config.otherSpringBoot(), config.documents(), mask(config.running()));
+    }
+
+    private static @Nullable RunningValues mask(@Nullable RunningValues running) {
+        return running == null
+                ? null
+                : new RunningValues(running.instances(), running.values().stream()
+                        .map(one -> new InstanceValue(one.property(), one.instances(), one.state(),
+                                one.value() == null ? null : mask(one.value()), one.detail()))
+                        .toList(), running.complete());
     }
 
     private static EffectiveProperty mask(EffectiveProperty property) {

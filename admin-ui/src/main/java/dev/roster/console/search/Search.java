@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 record Search(String text, String kind, String namespace, int offset, String cursor, SearchResult result,
         List<FlagHits.Hit> flags) {
-    static final List<String> KINDS = List.of("services", "flags", "items", "properties", "instances");
+    static final List<String> KINDS = List.of("services", "flags", "items", "properties", "readers", "instances");
 
     /** A text, cut where the search has found something. */
     record Marked(String before, String hit, String after) {}
@@ -45,12 +45,13 @@ record Search(String text, String kind, String namespace, int offset, String cur
         }
         List<HitCount> counts = result.counts().stream()
                 .map(old -> new HitCount(old.namespace(), old.services(), old.instances(), old.items(),
-                        (int) hits.others().stream().filter(hit -> hit.namespace().equals(old.namespace())).count()))
+                        (int) hits.others().stream().filter(hit -> hit.namespace().equals(old.namespace())).count(),
+                        old.readers()))
                 .toList();
         return new Search(text, kind, namespace, offset, cursor,
                 new SearchResult(result.revision(), counts, result.services(), result.instances(), result.items(),
                         hits.others().stream().skip(offset).limit(rows).toList(), result.searchedItems(),
-                        result.nextCursor()),
+                        result.nextCursor(), result.readers()),
                 hits.flags());
     }
 
@@ -69,6 +70,7 @@ record Search(String text, String kind, String namespace, int offset, String cur
             case "services" -> counts.services();
             case "items" -> counts.items();
             case "properties" -> counts.properties();
+            case "readers" -> counts.readers();
             case "instances" -> counts.instances();
             case "flags" -> (int) flags.stream().filter(hit -> hit.namespace().equals(counts.namespace())).count();
             default -> KINDS.stream().mapToInt(each -> count(counts, each)).sum();

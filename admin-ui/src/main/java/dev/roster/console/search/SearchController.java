@@ -37,7 +37,7 @@ class SearchController {
 
     @GetMapping("/console/search/hits")
     String hits(@RequestParam String q, Api api, Model model) {
-        SearchResult result = api.ask(call(q.strip(), WHILE_TYPING), SearchResult.class);
+        SearchResult result = api.ask(call(q.strip(), WHILE_TYPING).query("readers", false), SearchResult.class);
         Search search = new Search(q.strip(), "", "", 0, "", result, List.of());
         // A second search at every key is only worth it if the first has found a flag.
         model.addAttribute("search", result.properties().stream().anyMatch(FlagHits::isInSet)
@@ -50,8 +50,10 @@ class SearchController {
     private static Search withFlags(Search search, int rows, Api api) {
         List<ConfigHit> found = search.result().properties();
         if (found.size() < search.count("properties")) {
-            found = api.ask(call(search.text(), MAX_HITS).query("namespace", given(search.namespace()))
-                    .query("cursor", given(search.cursor())), SearchResult.class).properties();
+            found = api.ask(
+                    call(search.text(), MAX_HITS).query("readers", false).query("namespace", given(search.namespace()))
+                            .query("cursor", given(search.cursor())),
+                    SearchResult.class).properties();
         }
         return search.withFlags(found, rows, api);
     }

@@ -1,6 +1,7 @@
 package dev.roster.api.config;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The effective configuration of an application.
@@ -16,10 +17,11 @@ import java.util.List;
  * @param otherSpringBoot other versions, ignoring patch levels, that registered instances of the application have:
  *     their rules may differ
  * @param documents those documents of the items that are inactive, or that only the application can evaluate
+ * @param running what its running instances use, null unless that was asked for
  */
 public record EffectiveConfig(String namespace, String application, List<String> profiles, long revision,
         List<EffectiveItem> items, List<EffectiveProperty> properties, boolean complete, String springBoot,
-        List<String> otherSpringBoot, List<EffectiveDocument> documents) {
+        List<String> otherSpringBoot, List<EffectiveDocument> documents, @Nullable RunningValues running) {
     public EffectiveConfig {
         profiles = List.copyOf(profiles);
         items = List.copyOf(items);

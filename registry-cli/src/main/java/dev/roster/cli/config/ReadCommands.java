@@ -3,9 +3,6 @@ package dev.roster.cli.config;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigSummary;
 import dev.roster.api.config.ConfigVersion;
-import dev.roster.api.config.EffectiveConfig;
-import dev.roster.api.config.EffectiveItem;
-import dev.roster.api.config.PropertyOrigin;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.PrivateFile;
 import dev.roster.cli.command.Refused;
@@ -22,9 +19,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -146,45 +141,6 @@ final class ReadCommands {
                             + (one.restoredVersion() == null ? "" : " (" + one.restoredVersion() + ")"),
                     one.publishedAt(), one.publishedBy(), one.comment()));
             return Result.of(versions, table.toString());
-        }
-    }
-
-    @Command(name = "explain", description = "Shows the properties of an application, where each comes from, and what it overrides.", footer = "%nExample: bin/roster config explain orders spring.datasource --profiles=production")
-    static final class Explain extends ApiCommand {
-        @Parameters(index = "0", paramLabel = "APPLICATION", description = "Its name.")
-        private String application = "";
-
-        @Parameters(index = "1", paramLabel = "PROPERTY", arity = "0..1", description = "Optional: only this property, or those below it.")
-        private @Nullable String property;
-
-        @Option(names = "--profiles", paramLabel = "A,B", description = "Its Spring profiles.")
-        private @Nullable String profiles;
-
-        @Override
-        protected Result run(NamespaceApi api) throws Refused {
-            EffectiveConfig config = CipherMask.mask(api.ask(
-                    api.get("/effective-config").query("application", application)
-                            .query("profiles", profiles).query("prefix", property).query("secrets", "cipher"),
-                    EffectiveConfig.class));
-            if (config.properties().isEmpty()) {
-                throw new Refused("None of the items " + config.items().stream().map(EffectiveItem::name).toList()
-                        + " in namespace " + api.namespace() + " sets "
-                        + Objects.requireNonNullElse(property, "a property") + ".");
-            }
-            Table table = new Table("PROPERTY", "VALUE", "FROM", "OVERRIDES");
-            config.properties()
-                    .forEach(one -> table.add(one.name(),
-                            one.chosen().value().isEmpty() ? "\"\"" : one.chosen().value(), place(one.chosen()),
-                            one.overridden().stream().map(other -> other.value() + " from " + place(other))
-                                    .collect(Collectors.joining("; "))));
-            if (!config.complete()) {
-                api.terminal().err().println("roster: There are more properties. Name a prefix to see them.");
-            }
-            return Result.of(config, table.toString());
-        }
-
-        private static String place(PropertyOrigin origin) {
-            return origin.item() + ":" + origin.line() + " (version " + origin.version() + ")";
         }
     }
 }

@@ -89,6 +89,7 @@ import dev.roster.api.config.GrayStep;
 import dev.roster.api.config.GrayWarning;
 import dev.roster.api.config.HistoryEntry;
 import dev.roster.api.config.HistoryPurge;
+import dev.roster.api.config.InstanceValue;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.ItemDeliveryRequest;
@@ -133,6 +134,7 @@ import dev.roster.api.config.PurgedVersions;
 import dev.roster.api.config.RequiredProperty;
 import dev.roster.api.config.ReviewRequest;
 import dev.roster.api.config.RollbackRequest;
+import dev.roster.api.config.RunningValues;
 import dev.roster.api.config.SecretAdvice;
 import dev.roster.api.config.SecretKey;
 import dev.roster.api.config.SecretKeys;
@@ -192,6 +194,7 @@ import dev.roster.api.manifest.ManifestFiles;
 import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.Overview;
+import dev.roster.api.overview.ReaderHit;
 import dev.roster.api.overview.RecentChanges;
 import dev.roster.api.overview.RequestCharts;
 import dev.roster.api.overview.SearchResult;
@@ -334,7 +337,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ConfigOverride.class, PropertyCatalog.class, KnownProperty.class, PropertyDeprecation.class,
             ConfigSchema.class, ConfigSchemaRequest.class, ConfigSummary.class,
             ConfigVersion.class, DeliveryReportRequest.class,
-            DraftRequest.class, EffectiveConfig.class, EffectiveDocument.class, EffectiveItem.class,
+            DraftRequest.class, EffectiveConfig.class, RunningValues.class, InstanceValue.class,
+            EffectiveDocument.class, EffectiveItem.class,
             EffectiveProperty.class, EmergencyPublication.class,
             GrayActionRequest.class, GrayEvent.class, GrayRelease.class, GrayReleaseRequest.class, GrayStep.class,
             ClientStates.class, GrayWarning.class,
@@ -379,7 +383,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             AccessReport.class, AccessReport.Holder.class, Application.class, ApplicationRequest.class,
             ApplicationTokenRequest.class, Grant.class, GrantsRequest.class, Group.class, GroupRequest.class,
             HolderGrants.class, NamespaceGrants.class, Quota.class, TokenUse.class,
-            SearchResult.class, Overview.class, RecentChanges.class, Activity.class, RequestCharts.class,
+            SearchResult.class, ReaderHit.class, Overview.class, RecentChanges.class, Activity.class,
+            RequestCharts.class,
             ServiceHistory.class, ServiceDependencies.class,
             GlobalOverview.class, ProtocolListing.class, AgentListing.class, ControllerListing.class,
             ApplyRequest.class, ApplyResult.class, ManifestFiles.class, SignOfLife.class,

@@ -23,6 +23,7 @@ import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.effective.ApplicationVersions;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.EffectiveConfigs;
+import dev.roster.server.config.effective.Explanations;
 import dev.roster.server.config.gray.PlannedGrayReleases;
 import dev.roster.server.config.password.PublishedPasswords;
 import dev.roster.server.config.promotion.Promotions;
@@ -50,7 +51,8 @@ import org.springframework.context.annotation.Import;
 
 /** The configuration center: items, versions, checks, change sets, import and export. */
 @Configuration(proxyBeanMethods = false)
-@Import({NamespaceRules.class, Emergencies.class, ConfigSearch.class, PropertyTables.class, PropertyHistories.class,
+@Import({NamespaceRules.class, Emergencies.class, ConfigSearch.class, Explanations.class, PropertyTables.class,
+        PropertyHistories.class,
         HistoryPolicies.class, HistoryPurges.class, ItemNotes.class,
         ConfigChecks.class, ApplicationMetadatas.class, ItemSchemas.class, ConfigExports.class, ImportRuns.class,
         ChangeSetReviews.class, ChangeSetPublisher.class, Promotions.class, SpecificProperties.class, Undos.class,

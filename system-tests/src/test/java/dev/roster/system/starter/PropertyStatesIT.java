@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.EffectiveConfig;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.client.ConfigOperations;
@@ -180,6 +181,7 @@ class PropertyStatesIT {
                 .untilAsserted(
                         () -> assertThat(ROSTER.client().inNamespace(namespace).configs().adoption(name).toString())
                                 .as("the server has taken the states").contains("NEEDS_RESTART"));
+        assertExplained(name, table, states);
         Map<Row, String> restarted = observe(application.start(arguments), table);
 
         SoftAssertions softly = new SoftAssertions();
@@ -201,6 +203,19 @@ class PropertyStatesIT {
                     .isEqualTo(state.equals("not_used") || state.equals("overridden"));
         }
         softly.assertAll();
+    }
+
+    /** The explanation names every property that the application does not use as it is published. */
+    private void assertExplained(String name, Table table, Map<String, JsonNode> states) {
+        ApiCall explain = ApiCall.get("/namespaces/{namespace}/effective-config", namespace).query("application", name)
+                .query("running", true);
+        await().atMost(Application.PATIENCE).untilAsserted(() -> assertThat(
+                ROSTER.client().api().ask(explain, EffectiveConfig.class).running().values())
+                .map(one -> one.property().replaceFirst("\\[\\d+].*", "") + " "
+                        + one.state().name().toLowerCase(Locale.ROOT))
+                .containsAll(table.rows().stream()
+                        .map(row -> row.property() + " " + states.get(row.property()).path("state").asString())
+                        .filter(row -> row.matches(".* (needs_restart|overridden)")).toList()));
     }
 
     /** Waits for what the application expects of the second values, and returns the states by name. */

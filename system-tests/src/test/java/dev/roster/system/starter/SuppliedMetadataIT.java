@@ -8,6 +8,8 @@ import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigMetadata;
 import dev.roster.api.config.MetadataBuild;
 import dev.roster.api.config.PublishRequest;
+import dev.roster.api.overview.ReaderHit;
+import dev.roster.api.overview.SearchResult;
 import dev.roster.client.ApiCall;
 import dev.roster.system.JavaProcess;
 import dev.roster.system.operations.ServerCommand;
@@ -114,6 +116,13 @@ class SuppliedMetadataIT {
                         "spring.datasource.hikari.maximum-pool-size has a wrong value: a whole number of 32 bits",
                         "billing.max-amount has a wrong value: a whole number of 32 bits",
                         "billing.max-amont is unknown: perhaps billing.max-amount");
+            }
+
+            for (String property : List.of("billing.maxAmount", "billing.currency", "invoice.footer")) {
+                assertThat(ROSTER.client().api()
+                        .ask(ApiCall.get("/search").query("namespace", namespace).query("text", property),
+                                SearchResult.class)
+                        .readers()).as(property).map(ReaderHit::application).containsExactly("billing");
             }
 
             // The same build from a plain class path has nothing new.

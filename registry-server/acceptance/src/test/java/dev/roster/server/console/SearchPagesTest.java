@@ -2,6 +2,8 @@ package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +40,22 @@ class SearchPagesTest extends ConsoleTest {
 
         assertThat(browser.page().select(".verdict").text()).isEqualTo("2 results in 1 namespace.");
         assertThat(browser.page().select("main").text()).doesNotContain("Edit", "Replace");
+    }
+
+    @Test
+    void findsTheApplicationsThatReadAPropertyForThoseWhoMayReadThem() {
+        for (String application : List.of("zoo", "hidden")) {
+            send(asAdmin("/api/v1/namespaces/" + namespace + "/config-metadata/" + application)
+                    .header("Content-Type", "application/octet-stream")
+                    .POST(BodyPublishers.ofString("{\"properties\": [{\"name\": \"wombat.max-size\"}]}")));
+        }
+        browser.signIn(userWith("{\"role\":\"reader\",\"kind\":\"items\",\"name\":\"zoo\"}"));
+
+        browser.open("/console/search?q=wombat.maxSize");
+
+        assertThat(browser.page().select(".verdict").text()).isEqualTo("1 result in 1 namespace.");
+        assertThat(browser.page().select("tbody tr").eachText())
+                .containsExactly("zoo " + namespace + " wombat.max-size");
     }
 
     @Test

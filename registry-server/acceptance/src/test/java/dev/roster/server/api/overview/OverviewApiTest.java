@@ -78,14 +78,14 @@ class OverviewApiTest extends ServerTest {
 
     @Test
     void findsAndCountsWhatTheCallerMayRead() {
-        assertThat(search("REDIS-1").counts()).containsExactly(new HitCount(namespace, 0, 4, 0, 2));
+        assertThat(search("REDIS-1").counts()).containsExactly(new HitCount(namespace, 0, 4, 0, 2, 0));
         assertThat(asTeam("/api/v1/search?text=REDIS-1", SearchResult.class)).satisfies(found -> {
-            assertThat(found.counts()).containsExactly(new HitCount(namespace, 0, 2, 0, 1));
+            assertThat(found.counts()).containsExactly(new HitCount(namespace, 0, 2, 0, 1, 0));
             assertThat(found.searchedItems()).isEqualTo(1);
             assertThat(found.properties()).extracting(ConfigHit::name, ConfigHit::line, ConfigHit::path)
                     .containsExactly(tuple("cart", 3, "spring.cache.hosts[0]"));
         });
-        assertThat(search("aul").counts()).containsExactly(new HitCount(namespace, 1, 0, 1, 0));
+        assertThat(search("aul").counts()).containsExactly(new HitCount(namespace, 1, 0, 1, 0, 0));
         assertThat(asTeam("/api/v1/search?text=aul", SearchResult.class).counts()).isEmpty();
         assertThat(search("internal:6379&offset=1&limit=2").instances())
                 .extracting(InstanceHit::service, InstanceHit::id)
@@ -105,7 +105,7 @@ class OverviewApiTest extends ServerTest {
 
         assertThat(first.items()).extracting(ConfigSummary::name).containsExactly("cart", "a-cart");
         assertThat(first.properties()).extracting(ConfigHit::name).containsExactly("a-cart");
-        assertThat(rest.counts()).containsExactly(new HitCount(namespace, 0, 0, 0, 1));
+        assertThat(rest.counts()).containsExactly(new HitCount(namespace, 0, 0, 0, 1, 0));
         assertThat(rest.nextCursor()).isNull();
         assertThat(search("password").properties()).extracting(ConfigHit::value).containsExactly("{cipher}***");
         assertThat(search("rs1.").counts()).isEmpty();

@@ -6,6 +6,7 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ConfigView.ItemPage;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.PastSecrets;
+import dev.roster.server.config.check.PropertyReaders;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage;
 import dev.roster.server.config.effective.SearchQuery;
@@ -51,17 +52,25 @@ public final class Search {
      * Searches.
      *
      * @param from where an earlier search has stopped reading documents, null for a new one; names are not searched again
+     * @param readers whether to find the applications that read the property too, which takes reading their metadata
      */
-    public Found find(Caller caller, Question question, SearchPage.@Nullable Position from) {
+    public Found find(Caller caller, Question question, SearchPage.@Nullable Position from, boolean readers) {
         ReadView view = from == null ? store.view() : PastSecrets.viewAt(store, new Revision(from.revision()));
         ConfigView config = new ConfigView(view);
         Hits<SearchPage.Hit> properties = question.hits();
         ConfigSearch.Scan scan = ConfigSearch.scan(config, caller, question.namespace(), question.text(),
                 from == null ? null : from.item(), hit -> properties.add(hit.item().namespace(), hit));
-        Found found = new Found(config.revision(), question.hits(), question.hits(), question.hits(), properties, scan);
+        Found found = new Found(config.revision(), question.hits(), question.hits(), question.hits(), properties,
+                question.hits(), scan);
         if (from == null) {
             findInRegistry(RegistryView.withUnhealthy(view), caller, question, found);
             findItems(config, caller, question, found.items());
+        }
+        if (from == null && readers) {
+            new PropertyReaders(view, question.text()).find(question.namespace(),
+                    (namespace, application) -> caller.may(Role.READER,
+                            AccessScope.of(AccessScope.Kind.ITEMS, namespace, application)))
+                    .forEach(reader -> found.readers().add(reader.namespace(), reader));
         }
         return found;
     }
@@ -132,11 +141,12 @@ public final class Search {
     /** What was found at a revision or later, and how far documents were read for it. */
     public record Found(long revision, Hits<ServiceHealth> services, Hits<RegisteredInstance> instances,
             Hits<ItemPage.Entry> items,
-            Hits<SearchPage.Hit> properties, ConfigSearch.Scan scan) {
+            Hits<SearchPage.Hit> properties, Hits<PropertyReaders.Reader> readers, ConfigSearch.Scan scan) {
 
         /** Returns the namespaces that have a hit, by name. */
         public List<NamespaceName> namespaces() {
-            return Stream.of(services, instances, items, properties).flatMap(hits -> hits.namespaces().stream())
+            return Stream.of(services, instances, items, properties, readers)
+                    .flatMap(hits -> hits.namespaces().stream())
                     .distinct().sorted().toList();
         }
     }

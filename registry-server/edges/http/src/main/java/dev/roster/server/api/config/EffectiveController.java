@@ -9,9 +9,12 @@ import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.effective.ApplicationVersions;
 import dev.roster.server.config.effective.Comparison;
 import dev.roster.server.config.effective.EffectiveConfigs;
+import dev.roster.server.config.effective.Explanations;
 import dev.roster.server.config.effective.Target;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Heavy;
@@ -40,9 +43,12 @@ final class EffectiveController {
 
     private final EffectiveConfigs configs;
     private final ApplicationVersions versions;
+    private final Explanations explanations;
     private final ReadFence fence;
 
-    EffectiveController(EffectiveConfigs configs, ApplicationVersions versions, ReadFence fence) {
+    EffectiveController(EffectiveConfigs configs, ApplicationVersions versions, Explanations explanations,
+            ReadFence fence) {
+        this.explanations = explanations;
         this.configs = configs;
         this.versions = versions;
         this.fence = fence;
@@ -60,7 +66,8 @@ final class EffectiveController {
             @RequestParam(name = "label", required = false) @Nullable List<String> labels,
             @RequestParam(required = false) @Nullable String secrets,
             @RequestParam(required = false) @Nullable Instant at,
-            @RequestParam(defaultValue = "false") boolean asWritten, ReadOptions options) {
+            @RequestParam(defaultValue = "false") boolean asWritten,
+            @RequestParam(defaultValue = "false") boolean running, ReadOptions options) {
         SecretForm wanted = SecretParameter.read(secrets);
         Target target = new Target(new NamespaceName(namespace), application, profiles(profiles),
                 ClientParameters.read("", instance, address, labels).withSubscriber(registryId));
@@ -69,11 +76,35 @@ final class EffectiveController {
                     "at most " + MAX_PREFIX_CHARACTERS + " characters");
         }
         fence.await(options.linearizable(), options.minRevision());
+        if (running) {
+            if (at != null || asWritten) {
+                throw ProblemException.invalidArgument("running", true, "a request without at and asWritten");
+            }
+            return explain(caller, target, instance, prefix, wanted);
+        }
         dev.roster.server.config.effective.EffectiveConfig found = configs.get(caller, target, prefix, wanted, at,
                 asWritten);
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(found.revision()))
-                .body(EffectiveRecords.config(target, found, otherVersions(target), wanted));
+                .body(EffectiveRecords.config(target, found, otherVersions(target), wanted, null));
+    }
+
+    private ResponseEntity<EffectiveConfig> explain(Caller caller, Target target, @Nullable String instance,
+            String prefix, @Nullable SecretForm wanted) {
+        Explanations.Explanation found = explanations.explain(caller, target, instance, prefix, wanted);
+        if (!found.known()) {
+            throw new ProblemException(ProblemReport.of(ProblemKind.CONFIG_NOT_FOUND, "Namespace " + target.namespace()
+                    + " has no item, instance or account of an application " + target.application()
+                    + ". For the shared items alone, ask for the application 'application'"));
+        }
+        if (instance != null && found.instances() == 0) {
+            throw new ProblemException(ProblemReport.of(ProblemKind.INSTANCE_NOT_FOUND, "No report of an instance "
+                    + instance + " of " + target.application()
+                    + (target.profiles().isEmpty() ? "" : " with these profiles") + " is known"));
+        }
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(found.config().revision()))
+                .body(EffectiveRecords.config(found.target(), found.config(), otherVersions(target), wanted,
+                        EffectiveRecords.running(found, wanted)));
     }
 
     /** Spring Boot versions of the instances whose rules may differ from the server's; patch releases do not. */

@@ -6,14 +6,19 @@ import dev.roster.api.config.EffectiveConfig;
 import dev.roster.api.config.EffectiveDocument;
 import dev.roster.api.config.EffectiveItem;
 import dev.roster.api.config.EffectiveProperty;
+import dev.roster.api.config.InstanceValue;
 import dev.roster.api.config.PropertyOrigin;
+import dev.roster.api.config.PropertyState;
+import dev.roster.api.config.RunningValues;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.effective.Comparison;
 import dev.roster.server.config.effective.EffectiveConfig.ConditionalDocument;
 import dev.roster.server.config.effective.EffectiveConfig.Origin;
 import dev.roster.server.config.effective.EffectiveConfigs;
+import dev.roster.server.config.effective.Explanations;
 import dev.roster.server.config.effective.Target;
 import dev.roster.server.config.secret.SecretText;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +28,7 @@ final class EffectiveRecords {
 
     static EffectiveConfig config(Target target, dev.roster.server.config.effective.EffectiveConfig config,
             List<String> otherVersions,
-            @Nullable SecretForm wanted) {
+            @Nullable SecretForm wanted, @Nullable RunningValues running) {
         return new EffectiveConfig(target.namespace().value(), target.application(), target.profiles(),
                 config.revision(),
                 config.items().stream()
@@ -35,7 +40,17 @@ final class EffectiveRecords {
                                 property.open(), property.otherNames()))
                         .toList(),
                 config.complete(), EffectiveConfigs.springBoot(), otherVersions,
-                config.documents().stream().map(EffectiveRecords::document).toList());
+                config.documents().stream().map(EffectiveRecords::document).toList(), running);
+    }
+
+    static RunningValues running(Explanations.Explanation explanation, @Nullable SecretForm wanted) {
+        return new RunningValues(explanation.instances(), explanation.deviations().entrySet().stream()
+                .map(one -> new InstanceValue(one.getKey().property(), List.copyOf(one.getValue()),
+                        PropertyState.valueOf(one.getKey().state().name()), optional(one.getKey().value(), wanted),
+                        one.getKey().detail()))
+                .sorted(Comparator.comparing(InstanceValue::property).thenComparing(one -> one.instances().getFirst()))
+                .toList(),
+                explanation.complete());
     }
 
     private static EffectiveDocument document(ConditionalDocument document) {

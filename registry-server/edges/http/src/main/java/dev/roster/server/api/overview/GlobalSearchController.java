@@ -2,6 +2,7 @@ package dev.roster.server.api.overview;
 
 import dev.roster.api.overview.HitCount;
 import dev.roster.api.overview.InstanceHit;
+import dev.roster.api.overview.ReaderHit;
 import dev.roster.api.overview.SearchResult;
 import dev.roster.api.overview.ServiceHit;
 import dev.roster.server.api.wire.ConfigRecords;
@@ -48,24 +49,28 @@ final class GlobalSearchController {
     ResponseEntity<SearchResult> find(Caller caller, @RequestParam String text,
             @RequestParam(required = false) @Nullable String namespace, @RequestParam(defaultValue = "20") int limit,
             @RequestParam(defaultValue = "0") int offset, @RequestParam(required = false) @Nullable String cursor,
-            ReadOptions options) {
+            @RequestParam(defaultValue = "true") boolean readers, ReadOptions options) {
         Search.Question question = new Search.Question(namespace == null ? null : new NamespaceName(namespace), text,
                 offset, limit);
         SearchPage.Position from = SearchCursor.position(cursor == null ? null : Cursor.decode(cursor));
         fence.await(options.linearizable(), Math.max(from == null ? 0 : from.revision(), options.minRevision()));
-        Search.Found found = search.find(caller, question, from);
+        Search.Found found = search.find(caller, question, from, readers);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(found.revision()))
                 .body(new SearchResult(found.revision(), counts(found),
                         found.services().page().stream().map(GlobalSearchController::service).toList(),
                         found.instances().page().stream().map(GlobalSearchController::instance).toList(),
                         found.items().page().stream().map(ConfigRecords::summary).toList(),
                         found.properties().page().stream().map(ConfigRecords::hit).toList(),
-                        found.scan().items(), SearchCursor.next(found.scan().next())));
+                        found.scan().items(), SearchCursor.next(found.scan().next()), found.readers().page().stream()
+                                .map(one -> new ReaderHit(one.namespace().value(), one.application(), one.properties(),
+                                        one.newest()))
+                                .toList()));
     }
 
     private static List<HitCount> counts(Search.Found found) {
         return found.namespaces().stream().map(where -> new HitCount(where.value(), found.services().count(where),
-                found.instances().count(where), found.items().count(where), found.properties().count(where))).toList();
+                found.instances().count(where), found.items().count(where), found.properties().count(where),
+                found.readers().count(where))).toList();
     }
 
     private static ServiceHit service(ServiceHealth service) {

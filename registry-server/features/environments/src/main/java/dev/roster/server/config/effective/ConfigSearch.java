@@ -20,12 +20,14 @@ import dev.roster.server.store.Store;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +54,8 @@ public final class ConfigSearch {
     /** About how many characters are scanned in the time that it takes to parse one. */
     private static final int PARSING_COST = 8;
 
-    /** Words of a path or value that appear literally in the document; excludes list indexes, which do not. */
-    private static final Pattern WORD = Pattern.compile("(?<![\\[0-9])[a-z0-9]++(?!])");
+    /** Words of a relaxed text that appear in the relaxed document; not a number that may be a list index. */
+    private static final Pattern WORD = Pattern.compile("(?!(?<=[a-z*]\\.)\\d++(\\.[a-z]|$))(?<![a-z0-9])[a-z0-9]++");
 
     private final Store store;
 
@@ -110,27 +112,32 @@ public final class ConfigSearch {
             Consumer<Hit> found) {
         List<ItemKey> items = view.itemKeys(namespace, from, item -> caller.may(Role.READER, item.place()),
                 MAX_ITEMS + 1);
-        List<String> words = WORD.matcher(text).results().map(MatchResult::group).distinct().toList();
         SearchQuery query = new SearchQuery(namespace, text, null);
-        Predicate<String> paths = text.contains("*") ? PathPattern.of(text)::matches : query::inText;
+        Predicate<String> paths = text.contains("*") ? PathPattern.of(text)::matches : query::inName;
         long read = 0;
         for (int i = 0; i < items.size(); i++) {
             if (i == MAX_ITEMS || read > MAX_CHARACTERS) {
                 return new Scan(i, new Position(view.revision(), items.get(i), 0));
             }
             Release release = masked(view.getRelease(items.get(i)));
-            String content = release.content().toLowerCase(Locale.ROOT);
+            String content = release.content();
             read += content.length();
-            if (words.stream().allMatch(content::contains)) {
+            if (hasWords(content, text)) {
                 read += (long) PARSING_COST * content.length();
                 List<DocumentProperty> all = read(release);
                 List<Hit> hits = all.isEmpty()
-                        ? lines(release, query)
+                        ? lines(release, query, all)
                         : properties(release, all, one -> paths.test(one.path()) || query.inText(one.value()));
                 hits.forEach(found);
             }
         }
         return new Scan(items.size(), null);
+    }
+
+    /** A quick test that saves parsing most documents. */
+    private static boolean hasWords(String content, String text) {
+        return WORD.matcher(SearchQuery.relaxed(text.replaceAll("\\[\\d+]", "."))).results().map(MatchResult::group)
+                .allMatch(SearchQuery.relaxed(content)::contains);
     }
 
     /** Secrets are masked before searching, since both hits and misses would leak their content. */
@@ -146,7 +153,8 @@ public final class ConfigSearch {
                     cut(release.content().lines().findFirst().orElse("")), null, null));
         }
         if (path == null) {
-            return lines(release, query);
+            return lines(release, query,
+                    hasWords(release.content(), Objects.requireNonNull(query.text())) ? read(release) : List.of());
         }
         PathPattern pattern = PathPattern.of(path);
         return properties(release, read(release), one -> pattern.matches(one.path()) && query.inText(one.value()));
@@ -156,16 +164,19 @@ public final class ConfigSearch {
         return DocumentProperties.read(release.entry().format(), release.content()).properties();
     }
 
+    /** Finds the lines that contain the text, and those that set a property of that name. */
     @SuppressWarnings("MixedMutabilityReturnType")
-    private static List<Hit> lines(Release release, SearchQuery query) {
-        if (!query.inText(release.content())) {
+    private static List<Hit> lines(Release release, SearchQuery query, List<DocumentProperty> properties) {
+        Set<Integer> setting = properties.stream().filter(one -> query.endsName(one.path())).map(DocumentProperty::line)
+                .collect(Collectors.toSet());
+        if (setting.isEmpty() && !query.inText(release.content())) {
             return List.of();
         }
         List<Hit> hits = new ArrayList<>();
         int number = 0;
         for (String line : release.content().lines().toList()) {
             number++;
-            if (query.inText(line)) {
+            if (setting.contains(number) || query.inText(line)) {
                 hits.add(new Hit(release.item(), release.entry().version(), number, cut(line), null, null));
             }
         }
@@ -196,17 +207,13 @@ public final class ConfigSearch {
     record PathPattern(Pattern pattern) {
 
         static PathPattern of(String path) {
-            StringBuilder regex = new StringBuilder();
-            for (int i = 0; i < path.length(); i++) {
-                char c = path.charAt(i);
-                regex.append(c == '*' ? "[^.\\[\\]]*+" : Pattern.quote(String.valueOf(c)));
-            }
-            return new PathPattern(Pattern.compile(regex + "(?:[.\\[].*)?", Pattern.CASE_INSENSITIVE | Pattern.DOTALL));
+            String regex = SearchQuery.relaxed(path).replace(".", "\\.").replace("*", "[^.]*+");
+            return new PathPattern(Pattern.compile(regex + "(?:\\..*)?"));
         }
 
         /** Returns whether a path matches the pattern or is below a match. */
         boolean matches(String path) {
-            return pattern.matcher(path).matches();
+            return pattern.matcher(SearchQuery.relaxed(path)).matches();
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemDetails;
 import dev.roster.server.config.ItemKey;
@@ -14,6 +15,7 @@ import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.effective.ConfigSearch.PathPattern;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage;
+import dev.roster.server.config.effective.ConfigSearch.SearchPage.Position;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
@@ -23,14 +25,20 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.MapPropertySource;
 
 class ConfigSearchTest {
     private static final Caller EDITOR = Callers.of(Role.EDITOR);
@@ -56,6 +64,41 @@ class ConfigSearchTest {
                 "test/b:1 db", "test/b:3 the db again " + "x".repeat(186) + "…");
         assertThat(all(new SearchQuery(TEST, "db", null), 100)).hasSize(2);
         assertThat(all(new SearchQuery(new NamespaceName("tes"), "db", null), 100)).isEmpty();
+    }
+
+    @Test
+    void findsTheSpellingsThatSpringBinds() {
+        List<String> spellings = Stream.of("db-pool", "dbPool", "DB_POOL", "[dbpool]", "db.pool")
+                .flatMap(first -> Stream.of(".max-size", ".maxSize", ".max_size", ".MAXSIZE", "[maxsize]", ".max size",
+                        ".max-size[0]", ".max-size.0", ".max.size", ".max-sizes", "_MAX_SIZE").map(first::concat))
+                .toList();
+        List<String> bound = new ArrayList<>();
+        for (String spelling : spellings) {
+            String item = "i" + spellings.indexOf(spelling);
+            put(TEST, item, DocumentFormat.YAML, "'" + spelling + "': 1\n");
+            if (new Binder(ConfigurationPropertySources.from(new MapPropertySource(item, Map.of(spelling, "1"))))
+                    .bind("db-pool.max-size", Bindable.listOf(String.class)).isBound()) {
+                bound.add(item);
+            }
+        }
+
+        assertThat(bound).hasSizeGreaterThan(20);
+        for (String asked : List.of("db-pool.max-size", "dbPool.maxSize", "DB_POOL.max_size")) {
+            assertThat(search.search(READER, new SearchQuery(TEST, null, asked), 100, null).hits())
+                    .extracting(hit -> hit.item().name().value()).containsExactlyInAnyOrderElementsOf(bound);
+            List<String> scanned = new ArrayList<>();
+            ConfigSearch.scan(new ConfigView(local.store.view()), READER, TEST, asked.toLowerCase(Locale.ROOT), null,
+                    hit -> scanned.add(hit.item().name().value()));
+            assertThat(scanned).containsAll(bound);
+        }
+    }
+
+    @Test
+    void findsANameInNestedKeysAndPlaceholders() {
+        put(TEST, "a", DocumentFormat.YAML, "pool:\n  maxSize: 1\n  min: ${pool.max_size:2}\n  text: pool.maxsize\n");
+
+        assertThat(search.search(READER, new SearchQuery(TEST, "pool.max-size", null), 100, null).hits())
+                .extracting(ConfigSearch.SearchPage.Hit::line).containsExactly(2, 3);
     }
 
     @Test

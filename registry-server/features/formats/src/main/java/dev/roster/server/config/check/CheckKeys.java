@@ -3,6 +3,10 @@ package dev.roster.server.config.check;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.ReadView;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The store keys of metadata and schemas; see the package documentation. */
 final class CheckKeys {
@@ -19,6 +23,16 @@ final class CheckKeys {
     static final Key SUPPLY_GUARD = Key.of("config/supplied-guard");
 
     private CheckKeys() {}
+
+    /** Returns the namespaces that have metadata. */
+    static SortedSet<NamespaceName> namespaces(ReadView view) {
+        SortedSet<NamespaceName> namespaces = new TreeSet<>();
+        Stream.of(KeyRange.prefix(METADATA), SUPPLIED).forEach(range -> view.scan(range, found -> {
+            namespaces.add(new NamespaceName(found.key().utf8().split("/", -1)[2]));
+            return true;
+        }));
+        return namespaces;
+    }
 
     static Key metadata(NamespaceName namespace, String application) {
         return Key.of(METADATA + namespace + '/' + application);

@@ -200,7 +200,7 @@ final class KnownProperties {
         return false;
     }
 
-    private static boolean isOpen(@Nullable CheckedProperty property) {
+    static boolean isOpen(@Nullable CheckedProperty property) {
         if (property == null) {
             return false;
         }
