@@ -1,32 +1,23 @@
 package dev.roster.internal;
 
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decoded text with its detected encoding. Detection tries, in order: a byte order mark, which is stripped; the zero
- * bytes of UTF-16 (as in YAML 1.2.2, 5.2, and RFC 4627, 3); valid UTF-8, which other encodings rarely are by chance;
- * the XML declaration; the caller's encoding. Nothing is guessed, since Latin-1 and GBK cannot be told apart.
+ * A text with its encoding: that of its byte order mark, which is stripped, else UTF-8. For bytes that are not UTF-8,
+ * an XML declaration or the caller names it. Nothing is guessed.
  *
  * @param text the text
  * @param charset what it was read as
  */
 public record DecodedText(String text, Charset charset) {
-    private static final char REPLACEMENT = '\uFFFD';
-    private static final int BUFFER_CHARACTERS = 8192;
-
-    /** In a text in UTF-16 that is mostly ASCII every other byte is zero; in others hardly any. */
-    private static final int BYTES_FOR_A_ZERO = 4;
-
     private static final int MAX_DECLARATION_BYTES = 256;
     private static final Pattern DECLARATION = Pattern
             .compile("\\A(<\\?xml\\s[^>]{0,200}?\\bencoding\\s{0,9}=\\s{0,9}[\"'])([A-Za-z][A-Za-z0-9._-]{0,63})");
@@ -62,22 +53,18 @@ public record DecodedText(String text, Charset charset) {
     public static DecodedText of(byte[] bytes, @Nullable Charset said) {
         for (Mark mark : Mark.values()) {
             if (mark.isAtBeginOf(bytes)) {
-                return new DecodedText(required(bytes, mark.bytes.length(), mark.charset()), mark.charset());
+                return decode(bytes, mark.bytes.length(), mark.charset());
             }
         }
-        if (hasZerosOfUtf16(bytes)) {
-            return ofUtf16(bytes, said);
+        try {
+            return decode(bytes, 0, StandardCharsets.UTF_8);
+        } catch (MalformedTextException e) {
+            Charset other = Optional.ofNullable(declared(bytes)).orElse(said);
+            if (other == null) {
+                throw e;
+            }
+            return decode(bytes, 0, other);
         }
-        String text = decode(bytes, 0, StandardCharsets.UTF_8);
-        if (text != null) {
-            return new DecodedText(text, StandardCharsets.UTF_8);
-        }
-        Charset declared = declared(bytes);
-        Charset other = declared == null ? said : declared;
-        if (other == null) {
-            throw malformed(bytes, 0, StandardCharsets.UTF_8);
-        }
-        return new DecodedText(required(bytes, 0, other), other);
     }
 
     /** Returns XML with its declaration changed to UTF-8, since the original encoding no longer applies. */
@@ -85,32 +72,6 @@ public record DecodedText(String text, Charset charset) {
         return charset.equals(StandardCharsets.UTF_8)
                 ? this
                 : new DecodedText(DECLARATION.matcher(text).replaceFirst("$1UTF-8"), charset);
-    }
-
-    private static boolean hasZerosOfUtf16(byte[] bytes) {
-        int zeros = 0;
-        for (byte one : bytes) {
-            zeros += one == 0 ? 1 : 0;
-        }
-        return zeros > 0 && zeros * (long) BYTES_FOR_A_ZERO >= bytes.length;
-    }
-
-    private static DecodedText ofUtf16(byte[] bytes, @Nullable Charset said) {
-        boolean beginsWithAscii = bytes.length > 1 && (bytes[0] == 0) != (bytes[1] == 0);
-        Charset found = bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
-        if (beginsWithAscii) {
-            String text = decode(bytes, 0, found);
-            if (text != null && text.indexOf('\0') < 0) {
-                return new DecodedText(text, found);
-            }
-        }
-        if (said != null) {
-            String text = decode(bytes, 0, said);
-            if (text != null && text.indexOf('\0') < 0) {
-                return new DecodedText(text, said);
-            }
-        }
-        throw new MalformedTextException("has zero bytes, as text in UTF-16 without a byte-order mark", null, null);
     }
 
     private static @Nullable Charset declared(byte[] bytes) {
@@ -121,48 +82,23 @@ public record DecodedText(String text, Charset charset) {
                 && Charset.isSupported(declaration.group(2)) ? Charset.forName(declaration.group(2)) : null;
     }
 
-    private static String required(byte[] bytes, int from, Charset charset) {
-        String text = decode(bytes, from, charset);
-        if (text == null) {
-            throw malformed(bytes, from, charset);
-        }
-        return text;
-    }
-
-    private static @Nullable String decode(byte[] bytes, int from, Charset charset) {
-        String text = new String(bytes, from, bytes.length - from, charset);
-        if (text.indexOf(REPLACEMENT) < 0) {
-            return text;
-        }
-        // U+FFFD may be a decoding error or a real character. Only then is the strict decode worth its memory.
-        try {
-            return charset.newDecoder().decode(ByteBuffer.wrap(bytes, from, bytes.length - from)).toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
-    }
-
-    /** Builds an error that locates the first invalid byte. */
-    private static MalformedTextException malformed(byte[] bytes, int from, Charset charset) {
-        CharsetDecoder decoder = charset.newDecoder();
+    private static DecodedText decode(byte[] bytes, int from, Charset charset) {
         ByteBuffer input = ByteBuffer.wrap(bytes, from, bytes.length - from);
-        CharBuffer output = CharBuffer.allocate(BUFFER_CHARACTERS);
-        int line = 1;
-        int column = 1;
-        CoderResult result;
-        do {
-            result = decoder.decode(input, output, true);
-            output.flip();
-            while (output.hasRemaining()) {
-                boolean ends = output.get() == '\n';
-                line += ends ? 1 : 0;
-                column = ends ? 1 : column + 1;
+        try {
+            String text = charset.newDecoder().decode(input).toString();
+            // UTF-16 is often valid UTF-8 too, and would give properties with a zero in every name.
+            if (text.startsWith("\0") || text.startsWith("\0", 1)) {
+                throw new MalformedTextException("has zero bytes, as text in UTF-16 without a byte-order mark", null,
+                        null);
             }
-            output.clear();
-        } while (result.isOverflow());
-        String found = input.hasRemaining()
-                ? ": found the byte " + "%02X".formatted(Byte.toUnsignedInt(input.get()))
-                : "";
-        return new MalformedTextException("is not " + charset.name() + found, line, column);
+            return new DecodedText(text, charset);
+        } catch (CharacterCodingException e) {
+            String before = new String(bytes, from, input.position() - from, charset);
+            throw new MalformedTextException(
+                    "is not " + charset.name()
+                            + (input.hasRemaining() ? ": found the byte %02X".formatted(input.get()) : ""),
+                    (int) before.chars().filter(c -> c == '\n').count() + 1,
+                    before.length() - before.lastIndexOf('\n'));
+        }
     }
 }

@@ -327,7 +327,8 @@ class PeoplesArchivesTest extends ImportFixture {
         for (String marked : new String[]{"UTF-8", "UTF-16LE", "UTF-16BE"}) {
             assertRead(file, text, ("\ufeff" + text).getBytes(Charset.forName(marked)), marked, SourceOptions.DEFAULT);
         }
-        assertRead(file, text, text.getBytes(StandardCharsets.UTF_16LE), "UTF-16LE", SourceOptions.DEFAULT);
+        assertRead(file, text, text.getBytes(StandardCharsets.UTF_16LE), "UTF-16LE",
+                said("encoding", StandardCharsets.UTF_16LE));
         byte[] latin = text.getBytes(StandardCharsets.ISO_8859_1);
         assertThat(bring(Zips.of(file, latin), ImportOptions.DEFAULT.asPreview()).items().getFirst().flaw().problem())
                 .isEqualTo("is not UTF-8: found the byte FC");
