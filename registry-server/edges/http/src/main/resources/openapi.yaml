@@ -2136,8 +2136,8 @@ paths:
       tags: [configuration]
       summary: Import an archive atomically
       description: |
-        The body is a zip that Roster, Nacos or Apollo has exported, a zip of a folder such as a Git working tree, or the JSON of
-        `consul kv export`. It is read wholly first; then all changes are made by one transaction, at one revision. With `preview`
+        The body is a zip that Roster, Nacos or Apollo has exported, a zip of a folder such as a Git working tree or a project, one
+        `file`, or the JSON of `consul kv export`. It is read wholly first; then all changes are made by one transaction, at one revision. With `preview`
         nothing is changed, and the response says what would be. At most 32 MiB packed and 64 MiB unpacked, 20,000 entries, 10,000
         items with 32 MiB of content together that change. An entry that could do harm (a path that leads out of the archive, a
         symbolic link, one that unpacks to more than it declares, a path twice) is malformed. The response says what each entry was
@@ -2212,6 +2212,16 @@ paths:
           in: query
           description: The label of such a tree to take, if it has folders for labels
           schema: {type: string}
+        - name: folder
+          in: query
+          description: >-
+            The folder that the files are from, as a path from the top of their repository, which is `.`. It tells
+            `orders/application.yml` from the shared item
+          schema: {type: string}
+        - name: file
+          in: query
+          description: The name of the body, if it is a single file
+          schema: {type: string}
         - name: comment
           in: query
           description: Comment of the versions
@@ -2261,6 +2271,75 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/config-files:
+    post:
+      operationId: readConfigFiles
+      tags: [configuration]
+      summary: Find the items of files
+      description: |
+        Reads a zip as an import does, and returns the item, format and text of each document, for a check or a publication. In a
+        namespace that follows Git, the names are those of Git sync. Changes nothing. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - name: folder
+          in: query
+          description: >-
+            The folder that the files are from, as a path from the top of their repository, which is `.`. It tells
+            `orders/application.yml` from the shared item
+          schema: {type: string}
+        - name: selected
+          in: query
+          description: Whether the files were named one by one, so that their folder may have others
+          schema: {type: boolean, default: false}
+        - name: item
+          in: query
+          description: The item of the files; found by their names if omitted
+          schema: {type: string}
+        - name: format
+          in: query
+          description: The format of selected files; by their extension or their item if omitted
+          schema: {type: string, enum: [yaml, properties, json, toml, xml, text]}
+        - name: encoding
+          in: query
+          description: The encoding of files that have no byte-order mark and are not UTF-8
+          schema: {type: string, maxLength: 64}
+        - name: keepExtensions
+          in: query
+          description: Whether extensions of files stay part of the names of items
+          schema: {type: boolean, default: false}
+        - name: keepFolder
+          in: query
+          description: Whether the folder around the files is an application's; detected if omitted
+          schema: {type: boolean}
+        - name: searchPaths
+          in: query
+          description: The search paths of a tree of Spring Cloud Config, as for an import
+          schema: {type: string, maxLength: 512}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: The documents, and the entries that give none
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConfigFileList'}
+              example:
+                documents:
+                  - {entry: application.yml, item: orders, format: yaml, content: 'retries: 3'}
+                rest:
+                  - {entry: README.md, outcome: ignored, takenFor: no extension of a document}
+        '400': {$ref: '#/components/responses/InvalidDocument'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '413': {$ref: '#/components/responses/BodyTooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -11930,6 +12009,20 @@ components:
         column: {type: integer, format: int32, description: From 1}
         problem: {type: string, description: What is surprising}
         expected: {type: string, description: How to write it unambiguously}
+    ConfigFileListDocument:
+      type: object
+      required: [entry, item, format, content]
+      properties:
+        entry: {type: string, description: 'The path of the file; of the first one, if several are joined'}
+        item: {type: string}
+        format: {$ref: '#/components/schemas/ConfigFormat'}
+        content: {type: string, description: 'The text, which has not been validated'}
+    ConfigFileList:
+      type: object
+      required: [documents, rest]
+      properties:
+        documents: {type: array, items: {$ref: '#/components/schemas/ConfigFileListDocument'}}
+        rest: {type: array, items: {$ref: '#/components/schemas/ConfigImportItem'}, description: The entries that are ignored or cannot be read}
     ConfigImportReportSource: {type: string, enum: [roster, nacos, apollo, consul, files]}
     ConfigImportReport:
       type: object

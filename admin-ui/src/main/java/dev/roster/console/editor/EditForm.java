@@ -4,6 +4,7 @@ import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.ConfigChangeRequest.Action;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.internal.ItemNames;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -36,6 +37,11 @@ record EditForm(String name, long base, ConfigFormat format, String content) {
     /** The same text as a replacement of another version. */
     EditForm onto(long version) {
         return new EditForm(name, version, format, content);
+    }
+
+    /** The name that applications would import, if this is a new item that is named like a file. */
+    public @Nullable String meantName() {
+        return base == 0 ? ItemNames.withoutExtension(name).orElse(null) : null;
     }
 
     boolean hasSecrets() {

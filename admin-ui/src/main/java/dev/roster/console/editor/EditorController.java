@@ -42,6 +42,12 @@ class EditorController {
         return passwords.equals("plain");
     }
 
+    /** Keeps the answer to the question about a name with an extension. It holds for that name only. */
+    @ModelAttribute("keptName")
+    String keptName(@RequestParam(defaultValue = "") String keptName) {
+        return keptName;
+    }
+
     /** @param version the text to begin with, also when the item was deleted since */
     @GetMapping
     ModelAndView open(@PathVariable String ns, @RequestParam(defaultValue = "") String item,
@@ -107,12 +113,16 @@ class EditorController {
     ModelAndView submit(@PathVariable String ns, EditForm form, NextStep step,
             @RequestParam(defaultValue = "") String compared, @RequestParam(defaultValue = "false") boolean urgent,
             @RequestParam(defaultValue = "") String accept, @RequestParam(defaultValue = "") String passwords,
-            @RequestParam(defaultValue = "false") boolean split, Rights rights, Api api, RedirectAttributes redirect) {
+            @RequestParam(defaultValue = "") String keptName, @RequestParam(defaultValue = "false") boolean split,
+            Rights rights, Api api, RedirectAttributes redirect) {
         Item item = new Item(api, ns, form.name());
         EditorPage again = new EditorPage(item, form, step, messages);
         EditFlaw ofName = flawOfName(ns, form, rights);
         if (ofName != null) {
             return again.with(ofName).checked(split);
+        }
+        if (form.meantName() != null && !keptName.equals(form.name())) {
+            return again.checked(split).addObject("unanswered", true);
         }
         try {
             Situation situation = Situation.of(item, step.set());

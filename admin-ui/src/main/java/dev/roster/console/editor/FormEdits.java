@@ -57,7 +57,7 @@ public final class FormEdits {
         ModelAndView page = compared == null
                 ? new EditorPage(new Item(api, edit.namespace, edit.item), form, step, messages).checked(false)
                 : editor.submit(edit.namespace, form, step, compared, fields.containsKey("urgent"),
-                        fields.getOrDefault("accept", ""), "", false, rights, api,
+                        fields.getOrDefault("accept", ""), "", form.name(), false, rights, api,
                         redirect);
         String view = Objects.requireNonNull(page.getViewName());
         if (view.equals("console/editor/editor")) {

@@ -65,7 +65,8 @@ sealed interface Origin {
             ApiCall call = ApiCall.post("/namespaces/{namespace}/config-imports", ns).query("preview", terms.preview())
                     .query("conflict", terms.conflict().name().toLowerCase(Locale.ROOT))
                     .query("skipMalformed", terms.skipMalformed()).query("comment", terms.comment())
-                    .query("changeSet", terms.changeSet()).query("documentsOf", terms.documentsOf());
+                    .query("changeSet", terms.changeSet()).query("documentsOf", terms.documentsOf())
+                    .query("file", name().isEmpty() ? null : name());
             for (Map.Entry<String, String> field : form.values().entrySet()) {
                 call = call.query(field.getKey(), field.getValue());
             }

@@ -1,7 +1,9 @@
 package dev.roster.console.imports;
 
 import dev.roster.console.session.ConsoleSession;
+import dev.roster.internal.ArchiveLimits;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +11,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
 import org.eclipse.jetty.http.MultiPart;
 import org.eclipse.jetty.http.MultiPartConfig;
@@ -18,7 +23,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Attributes;
 
 /**
- * A form with an archive, read only when the user is known. No member keeps the archive: the preview carries it in a hidden
+ * A form with an archive, or with files that are packed into one, read only when the user is known. No member keeps the archive: the preview carries it in a hidden
  * field, encrypted for the session, and each of its buttons sends it again.
  */
 final class Upload {
@@ -53,7 +58,8 @@ final class Upload {
         }
         // The servlet API would limit the hidden field to the size of unauthenticated forms.
         Request body = ServletContextRequest.getServletContextRequest(request);
-        MultiPartConfig inMemory = new MultiPartConfig.Builder().maxParts(MAX_FIELDS).maxSize(maxBytes)
+        MultiPartConfig inMemory = new MultiPartConfig.Builder().maxParts(MAX_FIELDS + ArchiveLimits.MAX_ENTRIES)
+                .maxSize(maxBytes)
                 .maxPartSize(maxBytes).maxMemoryPartSize(maxBytes).build();
         MultiPartFormData.Parts parts;
         try {
@@ -75,11 +81,24 @@ final class Upload {
                 fields.put(name, new String(bytes(part), StandardCharsets.UTF_8));
             }
         }
-        MultiPart.Part chosen = parts.getFirst(FILE);
-        if (chosen != null && chosen.getLength() > 0 && chosen.getLength() <= MAX_BYTES) {
-            byte[] file = bytes(chosen);
-            fields.put("name", Objects.requireNonNullElse(chosen.getFileName(), ""));
-            return Optional.of(new Upload(file, session.encrypt(PURPOSE, file), fields));
+        Map<String, MultiPart.Part> chosen = new TreeMap<>();
+        for (MultiPart.Part part : parts.getAll(FILE)) {
+            String path = Objects.requireNonNullElse(part.getFileName(), "");
+            // A field that was left empty is sent without a name.
+            if (!path.isEmpty() && !path.contains("/.git/")) {
+                chosen.put(path, part);
+            }
+        }
+        if (!chosen.isEmpty()) {
+            String first = chosen.keySet().iterator().next();
+            byte[] file = chosen.size() == 1 && !first.contains("/")
+                    ? bytes(chosen.values().iterator().next())
+                    : zip(chosen);
+            fields.put("name",
+                    first.contains("/") || chosen.size() == 1 ? first.replaceFirst("/.*", "") : first + ", …");
+            return file.length == 0 || file.length > MAX_BYTES
+                    ? Optional.empty()
+                    : Optional.of(new Upload(file, session.encrypt(PURPOSE, file), fields));
         }
         MultiPart.Part hidden = parts.getFirst(CARRIED);
         if (hidden == null) {
@@ -87,6 +106,18 @@ final class Upload {
         }
         String carried = new String(bytes(hidden), StandardCharsets.US_ASCII);
         return session.decrypt(PURPOSE, carried).map(file -> new Upload(file, carried, fields));
+    }
+
+    /** The paths of a folder's files begin with its name, as in a zip of it. */
+    private static byte[] zip(Map<String, MultiPart.Part> files) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes, StandardCharsets.UTF_8)) {
+            for (Map.Entry<String, MultiPart.Part> file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(bytes(file.getValue()));
+            }
+        }
+        return bytes.toByteArray();
     }
 
     private static byte[] bytes(MultiPart.Part part) throws IOException {

@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import picocli.CommandLine.Command;
@@ -22,6 +24,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(name = "export", description = "Writes all items of a namespace into an empty folder, or a zip.", footer = ConfigExportCommand.EXAMPLE)
 final class ConfigExportCommand implements Callable<String> {
     static final String EXAMPLE = "%nExample: bin/roster config export shop.zip --namespace=shop";
+
+    private static final Pattern NAME = Pattern.compile("(?!\\.+$)[^\\\\:\\p{Cntrl}]+");
 
     @ParentCommand
     @SuppressWarnings("NullAway.Init")
@@ -68,11 +72,13 @@ final class ConfigExportCommand implements Callable<String> {
         int count = 0;
         try (ZipInputStream zip = new ZipInputStream(body, StandardCharsets.UTF_8)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                if (!entry.getName().matches("(?!\\.+$)[^/\\\\:\\p{Cntrl}]+")) {
+                if (!Stream.of(entry.getName().split("/", -1)).allMatch(NAME.asMatchPredicate())) {
                     throw new Refused(
-                            "The server sent an invalid zip: '" + entry.getName() + "' is not the name of a file.");
+                            "The server sent an invalid zip: '" + entry.getName() + "' is not the path of a file.");
                 }
-                try (OutputStream output = Files.newOutputStream(folder.resolve(entry.getName()))) {
+                Path file = folder.resolve(entry.getName());
+                Files.createDirectories(FolderArchive.parent(file));
+                try (OutputStream output = Files.newOutputStream(file)) {
                     zip.transferTo(output);
                 }
                 count++;

@@ -1,5 +1,6 @@
 package dev.roster.cli.config;
 
+import dev.roster.api.Problem;
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetActionRequest;
 import dev.roster.api.config.ConfigImportItem;
@@ -9,10 +10,10 @@ import dev.roster.api.config.PublishRules;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Json;
 import dev.roster.cli.command.Refused;
+import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.ChangeSets;
 import dev.roster.client.RosterRejectedException;
-import dev.roster.internal.ArchiveLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
@@ -32,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,18 +47,11 @@ final class ConfigImportCommand implements Callable<String> {
     private static final int MAX_LINES = 1000;
     private static final String NEEDS_REVIEW = "The namespace requires review. To import, add --change-set=TITLE.";
 
-    private static final Pattern DOCUMENT = Pattern.compile(".+\\.(ya?ml|properties|json|toml|xml|txt)",
-            Pattern.CASE_INSENSITIVE);
-    /** A bracket after whitespace, in UTF-8 or UTF-16, with or without a byte-order mark. */
-    private static final Pattern LIST = Pattern
-            .compile("(\u00EF\u00BB\u00BF|\u00FF\u00FE|\u00FE\u00FF)?[\\s\u0000]*\\[");
-    private static final int MAX_BLANKS = 1024;
-
     @ParentCommand
     @SuppressWarnings("NullAway.Init")
     private ConfigCommand config;
 
-    @Parameters(paramLabel = "FOLDER|FILE", description = "A folder, a zip, a document, or a Consul JSON export.")
+    @Parameters(paramLabel = "FOLDER|FILE", description = "A folder or project, a zip, a document, or a Consul JSON export.")
     @SuppressWarnings("NullAway.Init")
     private Path source;
 
@@ -108,7 +102,8 @@ final class ConfigImportCommand implements Callable<String> {
 
     @Override
     public String call() throws IOException, Refused {
-        ConfigImportReport report = send(archive(source));
+        ConfigImportReport report = send(
+                Files.isDirectory(source) ? FolderArchive.pack(source) : FolderArchive.read(source));
         if (report.malformed() > 0 && !Boolean.TRUE.equals(skipMalformed)) {
             config.server.terminal().out().println(table(report));
             throw new Refused("The import would fail. Correct the malformed documents, or add --skip-malformed.");
@@ -126,6 +121,14 @@ final class ConfigImportCommand implements Callable<String> {
 
     private static boolean has(Refused failure, String code) {
         return failure.problem().filter(problem -> code.equals(problem.code())).isPresent();
+    }
+
+    /** The value of an import's violation is its cause, and never a line of the document. */
+    private static Refused withCauses(Problem problem) {
+        return new Refused(ExitCode.FAILED, problem.violations().stream()
+                .map(one -> "\n  " + Table.cell(one.field() + (one.line() == null ? "" : ":" + one.line()) + ": "
+                        + (one.value() == null ? "" : one.value() + ", ") + "expected " + one.expected()))
+                .collect(Collectors.joining("", problem.detail() + ".", "")), problem);
     }
 
     private boolean requiresReview() throws IOException, Refused {
@@ -179,8 +182,13 @@ final class ConfigImportCommand implements Callable<String> {
         told.put("encoding", encoding);
         told.put("skipMalformed", skipMalformed);
         told.put("keepExtensions", keepExtensions);
-        // The archive of a folder has no outer folder to strip.
-        told.put("keepFolder", (keepFolder == null && Files.isDirectory(source)) ? Boolean.TRUE : keepFolder);
+        told.put("keepFolder", keepFolder);
+        if (Files.isDirectory(source)) {
+            told.put("folder", FolderArchive.location(source));
+        } else {
+            told.put("folder", FolderArchive.location(FolderArchive.parent(source)));
+            told.put("file", source.getFileName());
+        }
         told.put("environment", environment);
         told.put("prefix", prefix);
         told.put("dataKey", dataKey);
@@ -204,6 +212,9 @@ final class ConfigImportCommand implements Callable<String> {
                 }
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof Refused refused) {
+                    if (has(refused, "invalid-document")) {
+                        throw withCauses(refused.problem().orElseThrow());
+                    }
                     throw has(refused, "review-required")
                             ? new Refused(ExitCode.FAILED, NEEDS_REVIEW, refused.problem().orElseThrow())
                             : refused;
@@ -228,29 +239,6 @@ final class ConfigImportCommand implements Callable<String> {
         } catch (Refused e) {
             return "roster: uploading the archive";
         }
-    }
-
-    private static byte[] archive(Path source) throws IOException, Refused {
-        if (Files.isDirectory(source)) {
-            return FolderArchive.pack(source);
-        }
-        if (!Files.isRegularFile(source)) {
-            throw new Refused("There is no file or folder " + source + ".");
-        }
-        if (Files.size(source) > ArchiveLimits.MAX_ARCHIVE_BYTES) {
-            throw new Refused(
-                    source + " has more than " + ArchiveLimits.MAX_ARCHIVE_BYTES + " bytes. Import it in parts.");
-        }
-        byte[] bytes = Files.readAllBytes(source);
-        return isDocument(source, bytes) ? FolderArchive.pack(source, bytes) : bytes;
-    }
-
-    /** Returns whether a file is a single document, by its name; a JSON list is a Consul export instead. */
-    private static boolean isDocument(Path source, byte[] bytes) {
-        String name = String.valueOf(source.getFileName());
-        boolean zip = bytes.length > 1 && bytes[0] == 'P' && bytes[1] == 'K';
-        String begin = new String(bytes, 0, Math.min(bytes.length, MAX_BLANKS), StandardCharsets.ISO_8859_1);
-        return !zip && DOCUMENT.matcher(name).matches() && !(name.endsWith(".json") && LIST.matcher(begin).lookingAt());
     }
 
     private static String table(ConfigImportReport report) {

@@ -1,38 +1,44 @@
 package dev.roster.cli.config;
 
+import dev.roster.api.config.ConfigFileList;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.ConfigSummary;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.command.Terminal;
+import dev.roster.cli.config.Diagnostic.Severity;
 import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.client.ApiCall;
 import dev.roster.internal.DecodedText;
 import dev.roster.internal.MalformedTextException;
 import dev.roster.internal.Sizes;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Reads files as documents of items. */
+/** Reads files as documents of items. The server tells which item a file is, by the rule of imports and Git sync. */
 public final class DocumentOptions {
     /** Room for the largest document in UTF-32. The server has the exact limit. */
     private static final int MAX_BYTES = 8 * 1024 * 1024;
 
-    @Option(names = "--item", paramLabel = "NAME", description = "The item. Default: the one that the file was fetched from, or its name without the extension.")
+    @Option(names = "--item", paramLabel = "NAME", description = "The item. Default: the one that the file was fetched from, or the one that an import gives it.")
     private @Nullable String item;
 
     @Option(names = "--format", paramLabel = "FORMAT", description = "yaml, properties, json, toml, xml or text. Default: by the extension, or that of the item.")
@@ -41,43 +47,154 @@ public final class DocumentOptions {
     @Option(names = "--encoding", paramLabel = "NAME", description = "The encoding of non-UTF-8 files without a byte-order mark, such as windows-1252.")
     private @Nullable Charset encoding;
 
+    @Option(names = "--search-paths", paramLabel = "FOLDERS", description = "The search paths of a Spring Cloud Config server, such as {application}.")
+    private @Nullable String searchPaths;
+
+    @Option(names = "--keep-folder", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether the folder around the files is an application's.")
+    private @Nullable Boolean keepFolder;
+
+    @Option(names = "--keep-extensions", description = "Keep file extensions in item names. No starter reads such items by itself.")
+    private boolean keepExtensions;
+
+    /** Named files of one folder, with the item that the user or their notes have chosen. */
+    private record Selection(Path folder, @Nullable String item) {}
+
+    /** Returns the documents, and prints what is skipped. */
     List<Document> read(NamespaceApi api, List<String> files) throws IOException, Refused {
-        Map<String, Document> all = new LinkedHashMap<>();
-        for (String file : files) {
-            Document document = read(api, file);
-            Document other = all.put(document.item(), document);
-            if (other != null) {
-                throw new Refused(other.file() + " and " + file + " are both for the item " + document.item()
-                        + ". Give one file for an item.");
+        List<Diagnostic> remarks = new ArrayList<>();
+        List<Document> all = read(api, files, remarks);
+        List<String> errors = new ArrayList<>();
+        for (Diagnostic remark : remarks) {
+            if (remark.severity() == Severity.ERROR) {
+                errors.add(remark.toString());
+            } else {
+                api.terminal().err().println(remark);
             }
         }
-        return List.copyOf(all.values());
+        if (!errors.isEmpty()) {
+            throw new Refused(String.join("\n", errors));
+        }
+        return all;
     }
 
     public Document read(NamespaceApi api, String file) throws IOException, Refused {
-        if (file.equals("-") && item == null) {
-            throw new Refused(ExitCode.USAGE, "Standard input has no name. Give --item=NAME.");
+        List<Document> all = read(api, List.of(file));
+        if (all.size() > 1) {
+            throw new Refused(ExitCode.USAGE, file + " has " + all.size() + " items. Give one file.");
         }
-        byte[] bytes = bytes(api.terminal(), file);
-        String name = item != null ? item : itemOf(api, file);
-        ConfigItem current = api.find(api.item(name), ConfigItem.class).orElse(null);
-        if (current != null && format == null
-                && Arrays.equals(bytes, current.content().getBytes(StandardCharsets.UTF_8))) {
-            return new Document(file, name, current.format(), current.content(), current);
+        return all.get(0);
+    }
+
+    /**
+     * Returns the documents of files, folders and zips, in the order of the arguments.
+     *
+     * @param remarks receives the files that are skipped or cannot be read
+     */
+    List<Document> read(NamespaceApi api, List<String> arguments, List<Diagnostic> remarks)
+            throws IOException, Refused {
+        List<Document> all = new ArrayList<>();
+        Map<Selection, Map<String, String>> selections = new LinkedHashMap<>();
+        Map<String, byte[]> contents = new LinkedHashMap<>();
+        for (String argument : arguments) {
+            Path path = Path.of(argument);
+            boolean isFolder = Files.isDirectory(path);
+            try {
+                if (!isFolder && !argument.toLowerCase(Locale.ROOT).endsWith(".zip")) {
+                    contents.put(argument, bytes(api.terminal(), argument));
+                    selections.computeIfAbsent(new Selection(FolderArchive.parent(path), itemOf(argument, arguments)),
+                            key -> new LinkedHashMap<>()).put(String.valueOf(path.getFileName()), argument);
+                } else if (item != null) {
+                    throw new Refused(ExitCode.USAGE, "--item is for a file, and not for " + argument + ".");
+                } else if (isFolder) {
+                    all.addAll(ask(api, call(api, path).body(FolderArchive.pack(path)),
+                            entry -> Optional.of(path + File.separator + entry), remarks));
+                } else {
+                    all.addAll(ask(api, call(api, null).body(FolderArchive.read(path)),
+                            entry -> Optional.of(argument + "/" + entry),
+                            remarks));
+                }
+            } catch (UnreadableFile e) {
+                remarks.add(e.diagnostic());
+            }
         }
-        ConfigFormat chosen = Optional.ofNullable(format)
-                .or(() -> formatOf(file).filter(found -> current == null || found != ConfigFormat.TEXT))
-                .or(() -> Optional.ofNullable(current).map(ConfigItem::format))
-                .orElseThrow(() -> new UnreadableFile(file,
-                        "Its name does not tell its format. Give --format=yaml, properties, json, toml, xml or text."));
-        return Document.of(api, file, name, chosen, decode(file, bytes, encoding), current);
+        for (Map.Entry<Selection, Map<String, String>> one : selections.entrySet()) {
+            all.addAll(readSelection(api, one.getKey(), one.getValue(), contents, remarks));
+        }
+        all.sort(Comparator.comparingInt(one -> position(one.file(), arguments)));
+        Map<String, String> byItem = new HashMap<>();
+        for (Document document : all) {
+            String other = byItem.put(document.item(), document.file());
+            if (other != null) {
+                throw new Refused(other + " and " + document.file() + " are both for the item " + document.item()
+                        + ". Give one file for an item.");
+            }
+        }
+        if (all.isEmpty() && remarks.stream().noneMatch(one -> one.severity() == Severity.ERROR)) {
+            remarks.add(Diagnostic.of(String.join(", ", arguments), Severity.ERROR, "There is no configuration file."));
+        }
+        return all;
+    }
+
+    /** @param files the arguments, by the names of their files */
+    private List<Document> readSelection(NamespaceApi api, Selection selection, Map<String, String> files,
+            Map<String, byte[]> contents, List<Diagnostic> remarks) throws IOException, Refused {
+        Map<String, byte[]> sent = new LinkedHashMap<>();
+        // The other files of the folder help to tell whose folder it is.
+        contents.forEach((argument, bytes) -> {
+            if (files.containsValue(argument)
+                    || (selection.item == null && FolderArchive.parent(Path.of(argument)).equals(selection.folder))) {
+                sent.put(String.valueOf(Path.of(argument).getFileName()), bytes);
+            }
+        });
+        List<Document> documents = ask(api, call(api, selection.folder).query("selected", true)
+                .query("item", selection.item).body(FolderArchive.pack(sent)),
+                entry -> Optional.ofNullable(files.get(entry)), remarks);
+        for (Document document : documents) {
+            List<String> known = BaseRecord.read(Path.of(document.file())).items();
+            if (selection.item == null && !known.isEmpty() && !known.contains(document.item())) {
+                throw severalItems(document.file(), known);
+            }
+        }
+        return documents;
+    }
+
+    /** Returns the index of the argument that has a file. */
+    static int position(String file, List<String> arguments) {
+        return IntStream.range(0, arguments.size())
+                .filter(i -> file.equals(arguments.get(i))
+                        || file.startsWith(Path.of(arguments.get(i)) + File.separator))
+                .findFirst().orElse(arguments.size());
+    }
+
+    private ApiCall call(NamespaceApi api, @Nullable Path folder) {
+        return api.post("/config-files").readOnly()
+                .query("folder", folder == null ? null : FolderArchive.location(folder))
+                .query("format", format == null ? null : Table.cell(format))
+                .query("encoding", encoding == null ? null : encoding.name()).query("searchPaths", searchPaths)
+                .query("keepFolder", keepFolder).query("keepExtensions", keepExtensions);
+    }
+
+    /** @param fileOf gives the file of an entry, if that was asked for */
+    private List<Document> ask(NamespaceApi api, ApiCall call, Function<String, Optional<String>> fileOf,
+            List<Diagnostic> remarks) {
+        ConfigFileList read = api.ask(call, ConfigFileList.class);
+        read.rest().forEach(one -> fileOf.apply(one.entry()).ifPresent(file -> remarks.add(one.problem() == null
+                ? Diagnostic.of(file, Severity.NOTE, "Skipped: " + one.takenFor() + ".")
+                : new Diagnostic(file, one.line(), one.column(), Severity.ERROR,
+                        "The file " + one.problem() + "; expected " + one.expected()))));
+        return read.documents().stream().flatMap(one -> fileOf.apply(one.entry()).stream().map(file -> {
+            ConfigItem current = api.find(api.item(one.item()), ConfigItem.class).orElse(null);
+            return current != null && format == null && current.content().equals(one.content())
+                    ? new Document(file, one.item(), current.format(), current.content(), current)
+                    : Document.of(api, file, one.item(), one.format(), one.content(), current);
+        })).toList();
     }
 
     static String decode(String file, byte[] bytes, @Nullable Charset encoding) throws Refused {
         try {
             return DecodedText.of(bytes, encoding).declaringUtf8().text();
         } catch (MalformedTextException e) {
-            throw new UnreadableFile(new Diagnostic(file, e.line(), e.column(), Diagnostic.Severity.ERROR,
+            throw new UnreadableFile(new Diagnostic(file, e.line(), e.column(), Severity.ERROR,
                     "The file " + e.problem() + ". Save it as UTF-8, or give --encoding=NAME."));
         }
     }
@@ -85,7 +202,7 @@ public final class DocumentOptions {
     /** Returns the bytes of a file, or of standard input for {@code -}. */
     public static byte[] bytes(Terminal terminal, String file) throws IOException, Refused {
         if (!file.equals("-") && (!Files.exists(Path.of(file)) || Files.isDirectory(Path.of(file)))) {
-            throw new UnreadableFile(file, "This is not a file. Give files, such as config/*.yaml.");
+            throw new UnreadableFile(file, "This is not a file.");
         }
         try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(Path.of(file))) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
@@ -105,32 +222,32 @@ public final class DocumentOptions {
         }
     }
 
-    private static String itemOf(NamespaceApi api, String file) throws Refused {
-        List<String> known = BaseRecord.read(Path.of(file)).items();
-        String name = known.size() == 1 ? known.get(0) : itemByName(api, file);
-        if (!known.isEmpty() && !known.contains(name)) {
-            throw new Refused(ExitCode.USAGE,
-                    file + " has been used for the items " + String.join(", ", known)
-                            + ". Choose one with --item=NAME.");
+    /** Files that differ only in their extension may be one item, of which the first has the note. */
+    private @Nullable String itemOf(String file, List<String> arguments) throws Refused {
+        if (item != null) {
+            return item;
         }
-        return name;
+        if (file.equals("-")) {
+            throw new Refused(ExitCode.USAGE, "Standard input has no name. Give --item=NAME.");
+        }
+        String stem = withoutExtension(file);
+        List<String> known = Stream
+                .concat(Stream.of(file), arguments.stream().filter(one -> withoutExtension(one).equals(stem)))
+                .map(one -> BaseRecord.read(Path.of(one)).items()).filter(items -> !items.isEmpty()).findFirst()
+                .orElse(List.of());
+        if (known.size() > 1 && !known.contains(String.valueOf(Path.of(stem).getFileName()))) {
+            throw severalItems(file, known);
+        }
+        return known.size() == 1 ? known.get(0) : null;
     }
 
-    /** An item keeps its extension if it exists under only that name, as those of Nacos clients do. */
-    private static String itemByName(NamespaceApi api, String file) {
-        String name = String.valueOf(Path.of(file).getFileName());
-        if (formatOf(name).isEmpty()) {
-            return name;
-        }
-        String stem = name.substring(0, name.lastIndexOf('.'));
-        return api.find(api.item(stem), ConfigItem.class).isEmpty()
-                && api.list(api.get("/configs").query("prefix", name), ConfigSummary.class, 1).stream()
-                        .anyMatch(one -> one.name().equals(name)) ? name : stem;
+    private static Refused severalItems(String file, List<String> items) {
+        return new Refused(ExitCode.USAGE,
+                file + " has been used for the items " + String.join(", ", items) + ". Choose one with --item=NAME.");
     }
 
-    private static Optional<ConfigFormat> formatOf(String file) {
-        String name = file.toLowerCase(Locale.ROOT).replaceFirst("\\.yml$", ".yaml");
-        return Stream.of(ConfigFormat.values()).filter(one -> name.endsWith(extension(one))).findFirst();
+    private static String withoutExtension(String file) {
+        return file.replaceFirst("(?<=[^./\\\\])\\.\\w+$", "");
     }
 
     static String extension(ConfigFormat format) {

@@ -37,7 +37,7 @@ final class FileCommands {
 
     @Command(name = "check", description = "Checks files as a publication would, and against the running applications. Changes nothing.", footer = "%nExample: bin/roster config check orders.yaml --namespace=shop")
     static final class Check extends ApiCommand {
-        @Parameters(index = "0..*", paramLabel = "FILE", arity = "1..*", description = "Documents; - is standard input.")
+        @Parameters(index = "0..*", paramLabel = "FILE", arity = "1..*", description = "Files, folders, projects or zips; - is standard input.")
         private List<String> files = new ArrayList<>();
 
         @Mixin
@@ -53,11 +53,11 @@ final class FileCommands {
         protected Result run(NamespaceApi api) throws IOException, Refused {
             List<Diagnostic> all = new ArrayList<>();
             List<Document> changed = new ArrayList<>();
-            List<Document> read = new ArrayList<>();
-            for (String file : files) {
+            List<Document> read = documents.read(api, files, all);
+            long unreadable = count(all, Severity.ERROR);
+            for (Document document : read) {
+                String file = document.file();
                 try {
-                    Document document = documents.read(api, file);
-                    read.add(document);
                     if (document.present(api).isEmpty()) {
                         changed.add(document);
                         if (document.text().isBlank()) {
@@ -73,8 +73,6 @@ final class FileCommands {
                             copy.finding().ifPresent(found -> all.add(found.diagnostic(file)));
                         });
                     }
-                } catch (UnreadableFile e) {
-                    all.add(e.diagnostic());
                 } catch (Refused e) {
                     if (e.code() != ExitCode.CONFLICT) {
                         throw e;
@@ -83,7 +81,8 @@ final class FileCommands {
                 }
             }
             all.addAll(0, read.stream().flatMap(one -> Diagnostic.check(api, one, read, allLines).stream()).toList());
-            all.sort(Comparator.comparingInt(one -> files.indexOf(one.file())));
+            all.sort(Comparator.comparingInt((Diagnostic one) -> DocumentOptions.position(one.file(), files))
+                    .thenComparing(Diagnostic::file));
             if (count(all, Severity.ERROR) == 0 && !changed.isEmpty()) {
                 preview(api, changed).ifPresent(all::add);
             }
@@ -91,7 +90,8 @@ final class FileCommands {
             long warnings = count(all, Severity.WARNING);
             return Result
                     .of(all, all.stream().map(one -> one + "\n").collect(Collectors.joining())
-                            + "%d checked, %d changed, %d errors, %d warnings".formatted(files.size(), changed.size(),
+                            + "%d checked, %d changed, %d errors, %d warnings".formatted(read.size() + unreadable,
+                                    changed.size(),
                                     errors, warnings))
                     .with(errors > 0 || (strict && warnings > 0) ? ExitCode.FAILED : ExitCode.DONE);
         }
@@ -122,7 +122,7 @@ final class FileCommands {
 
     @Command(name = "diff", description = "Compares files with their items: by lines, or by masked properties if there are secrets.", footer = "%nExample: bin/roster config diff orders.yaml")
     static final class Diff extends ApiCommand {
-        @Parameters(index = "0..*", paramLabel = "FILE", arity = "1..*", description = "Documents; - is standard input.")
+        @Parameters(index = "0..*", paramLabel = "FILE", arity = "1..*", description = "Files, folders, projects or zips; - is standard input.")
         private List<String> files = new ArrayList<>();
 
         @Mixin
@@ -214,7 +214,7 @@ final class FileCommands {
 
     @Command(name = "publish", description = "Checks files and publishes them atomically. Opens a change set where review is required.", footer = "%nExample: bin/roster config publish orders.yaml --namespace=staging --wait")
     static final class Publish extends ApiCommand {
-        @Parameters(index = "0..*", paramLabel = "FILE", arity = "1..*", description = "Documents; - is standard input.")
+        @Parameters(index = "0..*", paramLabel = "FILE", arity = "1..*", description = "Files, folders, projects or zips; - is standard input.")
         private List<String> files = new ArrayList<>();
 
         @Mixin

@@ -15,19 +15,25 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Zips a folder for an import, in path order. Skips hidden folders, such as {@code .git}, and hidden files other than
+ * Zips a folder for the server, in path order. Skips hidden folders, such as {@code .git}, the output of builds, and hidden files other than
  * export metadata. Follows symbolic links only to visible files and folders inside it.
  */
 final class FolderArchive {
     private static final Set<String> DESCRIPTIONS = Set.of(".roster.yml", ".metadata.yml", ".meta.yml");
+
+    /** The folders that builds fill, with the files beside them that tell so. */
+    private static final Map<String, List<String>> BUILD_FILES = Map.of("target", List.of("pom.xml"), "build",
+            List.of("build.gradle", "build.gradle.kts"), "node_modules", List.of("package.json"));
 
     private FolderArchive() {}
 
@@ -57,15 +63,43 @@ final class FolderArchive {
         return bytes.toByteArray();
     }
 
-    /** Zips a single file, to preserve its name. */
-    static byte[] pack(Path file, byte[] content) throws IOException {
+    /** Zips files by their names. */
+    static byte[] pack(Map<String, byte[]> files) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes, StandardCharsets.UTF_8)) {
-            zip.putNextEntry(new ZipEntry(String.valueOf(file.getFileName())));
-            zip.write(content);
-            zip.closeEntry();
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue());
+            }
         }
         return bytes.toByteArray();
+    }
+
+    /** Returns the bytes of a file that may be an archive. */
+    static byte[] read(Path file) throws IOException, Refused {
+        if (!Files.isRegularFile(file)) {
+            throw new Refused("There is no file or folder " + file + ".");
+        }
+        if (Files.size(file) > ArchiveLimits.MAX_ARCHIVE_BYTES) {
+            throw new Refused(
+                    file + " has more than " + ArchiveLimits.MAX_ARCHIVE_BYTES + " bytes. Import it in parts.");
+        }
+        return Files.readAllBytes(file);
+    }
+
+    static Path parent(Path file) {
+        Path absolute = file.toAbsolutePath().normalize();
+        return Objects.requireNonNullElse(absolute.getParent(), absolute);
+    }
+
+    /** Returns the path of a folder from the top of its Git repository, or else from the working folder if it is in it. */
+    static String location(Path folder) {
+        Path absolute = folder.toAbsolutePath().normalize();
+        Path top = Stream.iterate(absolute, Objects::nonNull, Path::getParent)
+                .filter(one -> Files.exists(one.resolve(".git"))).findFirst()
+                .orElse(Path.of("").toAbsolutePath());
+        Path path = absolute.startsWith(top) ? top.relativize(absolute) : absolute;
+        return path.toString().isEmpty() ? "." : path.toString().replace('\\', '/');
     }
 
     /** Returns the first symbolic link that cannot be followed, null if there is none. */
@@ -74,8 +108,7 @@ final class FolderArchive {
         Files.walkFileTree(folder, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes) throws IOException {
-                boolean hidden = !visited.equals(folder) && isHidden(visited);
-                if (hidden) {
+                if (!visited.equals(folder) && (isHidden(visited) || isBuildOutput(visited))) {
                     return FileVisitResult.SKIP_SUBTREE;
                 }
                 return leadsOut(folder, visited) ? reject(visited) : FileVisitResult.CONTINUE;
@@ -120,6 +153,11 @@ final class FolderArchive {
         Path target = path.toRealPath();
         return !target.startsWith(root)
                 || StreamSupport.stream(root.relativize(target).spliterator(), false).anyMatch(FolderArchive::isHidden);
+    }
+
+    private static boolean isBuildOutput(Path folder) {
+        return BUILD_FILES.getOrDefault(String.valueOf(folder.getFileName()), List.of()).stream()
+                .anyMatch(file -> Files.exists(folder.resolveSibling(file)));
     }
 
     private static boolean isHidden(Path path) {

@@ -24,6 +24,7 @@ import dev.roster.server.config.effective.ApplicationVersions;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.effective.Explanations;
+import dev.roster.server.config.git.GitFiles;
 import dev.roster.server.config.gray.PlannedGrayReleases;
 import dev.roster.server.config.password.PublishedPasswords;
 import dev.roster.server.config.promotion.Promotions;
@@ -33,6 +34,7 @@ import dev.roster.server.config.table.PropertyHistories;
 import dev.roster.server.config.table.PropertyTables;
 import dev.roster.server.config.transfer.ConfigExports;
 import dev.roster.server.config.transfer.ConfigImports;
+import dev.roster.server.config.transfer.FileDocuments;
 import dev.roster.server.config.transfer.ImportRuns;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.job.Job;
@@ -54,7 +56,8 @@ import org.springframework.context.annotation.Import;
 @Import({NamespaceRules.class, Emergencies.class, ConfigSearch.class, Explanations.class, PropertyTables.class,
         PropertyHistories.class,
         HistoryPolicies.class, HistoryPurges.class, ItemNotes.class,
-        ConfigChecks.class, ApplicationMetadatas.class, ItemSchemas.class, ConfigExports.class, ImportRuns.class,
+        ConfigChecks.class, ApplicationMetadatas.class, ItemSchemas.class, ConfigExports.class, FileDocuments.class,
+        GitFiles.class, ImportRuns.class,
         ChangeSetReviews.class, ChangeSetPublisher.class, Promotions.class, SpecificProperties.class, Undos.class,
         PublishedPasswords.class})
 class ConfigCenterConfiguration {
@@ -93,7 +96,7 @@ class ConfigCenterConfiguration {
     ConfigImports configImports(Store store, ConfigReleases releases, ChangeSets changeSets, SecretVault vault,
             AuditStamp stamp,
             SecureRandom random, MeterRegistry meters) {
-        return new ConfigImports(store, releases, changeSets, vault, stamp, random::nextLong, meters);
+        return new ConfigImports(store, releases, changeSets, vault, new GitFiles(), stamp, random::nextLong, meters);
     }
 
     @Bean

@@ -93,7 +93,7 @@ class ConfigCommandTest extends ServerTest {
         assertThat(said()).contains("created    good.yml", "malformed  bad.yml:2",
                 "preview from files into command-3: 1 created, 0 changed, 0 unchanged, 0 skipped, 0 conflicting, 1 malformed");
         assertThat(run("command-3", "import", tree.toString())).isEqualTo(1);
-        assertThat(said()).contains("answered 400").contains("bad.yml");
+        assertThat(said()).contains("nothing was imported", "bad.yml:2: mapping values are not allowed here");
         assertThat(run("command-3", "import", tree.toString(), "--skip-malformed=true")).isZero();
         assertThat(said()).contains("imported from files into command-3: 1 created");
 

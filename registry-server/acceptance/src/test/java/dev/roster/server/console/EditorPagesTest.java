@@ -48,6 +48,18 @@ class EditorPagesTest extends EditingTest {
     }
 
     @Test
+    void asksAboutANewItemThatIsNamedLikeAFile() {
+        open("/editor");
+        press("check", Map.of("name", "payments.yml", "content", MINE));
+        assertThat(text("#extension-question")).startsWith("Did you mean “payments”?");
+
+        press("go-PUBLISH");
+        assertThat(text("#name-error")).startsWith("Nothing was published.");
+        press("go-PUBLISH", Map.of("keptName", "payments.yml"));
+        assertThat(browser.notice()).isEqualTo("“payments.yml” is published as version 1.");
+    }
+
+    @Test
     void namesThePropertiesThatChange() {
         edit("b: 2\nc: 3\n");
         assertThat(text("#effect dl")).isEqualTo("a 1 → not set b 1 → 2 c not set → 3");

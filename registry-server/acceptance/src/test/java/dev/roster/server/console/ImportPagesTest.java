@@ -155,7 +155,7 @@ class ImportPagesTest extends ChangesTest {
     void saysWhyAFileIsNotTaken() {
         upload(new byte[0]);
         assertThat(browser.status()).isEqualTo(400);
-        assertThat(shown(".notice")).isEqualTo("Choose a file.");
+        assertThat(shown(".notice")).isEqualTo("Choose files or a folder.");
 
         upload(new byte[]{0x1f, (byte) 0x8b, 8, 0});
         assertThat(browser.status()).isEqualTo(400);

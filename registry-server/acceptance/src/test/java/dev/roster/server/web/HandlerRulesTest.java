@@ -26,7 +26,7 @@ class HandlerRulesTest extends ServerTest {
 
     /** What instances and agents report about themselves, and the edits of a text that is not stored. */
     private static final Set<String> NOT_AUDITED_PATHS = Set.of("/api/v1/agents/report", "/api/v1/manifests/preview",
-            "/api/v1/namespaces/{namespace}/config-changes/preview",
+            "/api/v1/namespaces/{namespace}/config-changes/preview", "/api/v1/namespaces/{namespace}/config-files",
             "/api/v1/namespaces/{namespace}/controllers/{cluster}",
             "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/report",
             "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/log-level-report",

@@ -25,6 +25,7 @@ import dev.roster.server.config.git.GitAccess;
 import dev.roster.server.config.git.GitCredentials;
 import dev.roster.server.config.git.GitEdits;
 import dev.roster.server.config.git.GitFetcher;
+import dev.roster.server.config.git.GitFiles;
 import dev.roster.server.config.git.GitLocation;
 import dev.roster.server.config.git.GitMetrics;
 import dev.roster.server.config.git.GitSource;
@@ -169,7 +170,7 @@ final class ConfigCenter implements AutoCloseable {
                 local.clock);
         flags = new FlagSwitch(store, releases, grays, local.clock);
         undos = new Undos(store, releases, sets, local.clock);
-        imports = new ConfigImports(store, releases, sets, vault, stamp, random::nextLong, meters);
+        imports = new ConfigImports(store, releases, sets, vault, new GitFiles(), stamp, random::nextLong, meters);
         nacos = new NacosPublisher(releases, new NacosItems(store, secrets), new NacosBetas(releases, grays));
         WorkingCopies copies = new WorkingCopies(store, sets, publisher, local.clock, "Apollo");
         apollo = new ApolloNamespaces(store, copies, PROD);

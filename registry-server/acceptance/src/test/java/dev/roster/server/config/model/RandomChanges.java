@@ -32,6 +32,7 @@ import dev.roster.server.config.changeset.ChangeSet.Status;
 import dev.roster.server.config.changeset.ChangeSetException;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.check.KilledFlags;
+import dev.roster.server.config.git.GitFiles;
 import dev.roster.server.config.gray.GrayException;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayStep;
@@ -403,7 +404,7 @@ final class RandomChanges {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         NamespaceName from = pick(NAMESPACES);
         try {
-            new ConfigExports(center.store).begin(ADMIN, from).writeTo(archive);
+            new ConfigExports(center.store, new GitFiles()).begin(ADMIN, from).writeTo(archive);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

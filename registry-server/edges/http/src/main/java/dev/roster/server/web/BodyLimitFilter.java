@@ -51,7 +51,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     /** How much of a rejected body is discarded, so that a client that sends it all first still gets the response. */
     private static final int MAX_DISCARDED_BYTES = 2 * MAX_IMPORT_BYTES;
 
-    private static final Pattern IMPORTS = Pattern.compile("/api/v1/namespaces/[^/]+/config-imports");
+    private static final Pattern IMPORTS = Pattern.compile("/api/v1/namespaces/[^/]+/config-(?:imports|files)");
     private static final Pattern CONSOLE_IMPORTS = Pattern.compile("/console/ns/[^/]+/imports(/archive)?");
 
     private final ProblemWriter problems;

@@ -1,6 +1,7 @@
 package dev.roster.server.api.config;
 
 import dev.roster.api.config.ClientRejection;
+import dev.roster.api.config.ConfigFileList;
 import dev.roster.api.config.ConfigImportItem;
 import dev.roster.api.config.ConfigImportReport;
 import dev.roster.api.config.ConfigImportRun;
@@ -9,12 +10,14 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.effective.MissingProperties;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.transfer.FileDocuments;
 import dev.roster.server.config.transfer.ImportError;
 import dev.roster.server.config.transfer.ImportReport;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
 import dev.roster.server.config.transfer.ImportRuns.ImportRun;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -47,8 +50,16 @@ final class ImportRecords {
                 report.outerFolder(), report.preview(), report.revision(),
                 count(report, Outcome.CREATED), count(report, Outcome.CHANGED), count(report, Outcome.UNCHANGED),
                 count(report, Outcome.SKIPPED), count(report, Outcome.CONFLICT), count(report, Outcome.MALFORMED),
-                count(report, Outcome.IGNORED), report.items().stream().map(item -> item(report, item)).toList(),
+                count(report, Outcome.IGNORED),
+                report.items().stream().map(item -> item(report.documents(), item)).toList(),
                 report.changeSet(), Previews.orNull(rejections));
+    }
+
+    static ConfigFileList files(FileDocuments.Reading reading) {
+        return new ConfigFileList(
+                reading.documents().stream().map(one -> new ConfigFileList.Document(one.entry(), one.item(),
+                        ConfigRecords.format(one.format()), one.content())).toList(),
+                reading.rest().stream().map(item -> item(Map.of(), item)).toList());
     }
 
     static ConfigImportRun run(ImportRun run) {
@@ -65,7 +76,7 @@ final class ImportRecords {
         return (int) report.count(outcome);
     }
 
-    private static ConfigImportItem item(ImportReport report, ImportedItem item) {
+    private static ConfigImportItem item(Map<String, ImportReport.Documents> shown, ImportedItem item) {
         ConfigImportItem.Outcome outcome = switch (item.outcome()) {
             case CREATED -> ConfigImportItem.Outcome.CREATED;
             case CHANGED -> ConfigImportItem.Outcome.CHANGED;
@@ -79,7 +90,7 @@ final class ImportRecords {
         ImportError flaw = item.flaw();
         ImportReport.Documents documents = flaw != null || item.name() == null
                 ? null
-                : report.documents().get(item.name());
+                : shown.get(item.name());
         return new ConfigImportItem(item.entry(), item.name(), outcome,
                 format == null ? null : ConfigRecords.format(format), item.encoding(), item.takenFor(), item.version(),
                 flaw == null ? null : flaw.problem(), flaw == null ? null : flaw.expected(),

@@ -1,12 +1,16 @@
 package dev.roster.server.api.config;
 
 import dev.roster.api.config.ConfigCopyRequest;
+import dev.roster.api.config.ConfigCopyRequest.Conflict;
+import dev.roster.api.config.ConfigFileList;
 import dev.roster.api.config.ConfigImportReport;
 import dev.roster.api.config.ConfigImportRun;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.transfer.ConfigExports;
 import dev.roster.server.config.transfer.ConfigImports;
+import dev.roster.server.config.transfer.FileDocuments;
+import dev.roster.server.config.transfer.FileLocation;
 import dev.roster.server.config.transfer.ImportOptions;
 import dev.roster.server.config.transfer.ImportOptions.ConflictChoice;
 import dev.roster.server.config.transfer.ImportReport;
@@ -20,6 +24,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Heavy;
+import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletResponse;
@@ -43,10 +48,13 @@ import org.springframework.web.bind.annotation.RestController;
 final class TransferController {
     private final ConfigImports imports;
     private final ConfigExports exports;
+    private final FileDocuments files;
     private final ImportRuns runs;
     private final Previews previews;
 
-    TransferController(ConfigImports imports, ConfigExports exports, ImportRuns runs, Previews previews) {
+    TransferController(ConfigImports imports, ConfigExports exports, FileDocuments files, ImportRuns runs,
+            Previews previews) {
+        this.files = files;
         this.previews = previews;
         this.imports = imports;
         this.exports = exports;
@@ -71,6 +79,8 @@ final class TransferController {
             @RequestParam(required = false) @Nullable String dataKey,
             @RequestParam(required = false) @Nullable String searchPaths,
             @RequestParam(required = false) @Nullable String label,
+            @RequestParam(required = false) @Nullable String folder,
+            @RequestParam(required = false) @Nullable String file,
             @RequestParam(required = false) @Nullable String comment,
             @RequestParam(required = false) @Nullable String changeSet,
             @RequestParam(required = false) @Nullable String documentsOf,
@@ -80,12 +90,37 @@ final class TransferController {
                 source == null ? null : choice("source", source, ImportSource.values()),
                 format == null ? null : choice("format", format, DocumentFormat.values()),
                 encoding == null ? null : encoding(encoding), keepExtensions, keepFolder, environment, prefix, dataKey,
-                searchPaths == null ? null : SearchPaths.of(searchPaths), label);
+                searchPaths == null ? null : SearchPaths.of(searchPaths), label,
+                new FileLocation(folder, file, false, null));
         ImportOptions options = new ImportOptions(said, choice("conflict", conflict, ConflictChoice.values()), preview,
                 skipMalformed, comment).asChangeSet(changeSet).withDocumentsOf(documentsOf);
         nameInAudit(options);
         byte[] archive = body == null ? new byte[0] : body;
         return answer(caller, runs.run(caller, id, progress -> imports.run(caller, where, archive, options, progress)));
+    }
+
+    @PostMapping(path = "/api/v1/namespaces/{namespace}/config-files", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    @RequiresRole(Role.READER)
+    @Heavy
+    @NotAudited(because = "it changes nothing")
+    ConfigFileList read(Caller caller, @PathVariable String namespace,
+            @RequestParam(required = false) @Nullable String folder,
+            @RequestParam(defaultValue = "false") boolean selected,
+            @RequestParam(required = false) @Nullable String item,
+            @RequestParam(required = false) @Nullable String format,
+            @RequestParam(required = false) @Nullable String encoding,
+            @RequestParam(defaultValue = "false") boolean keepExtensions,
+            @RequestParam(required = false) @Nullable Boolean keepFolder,
+            @RequestParam(required = false) @Nullable String searchPaths,
+            @RequestBody(required = false) byte @Nullable [] body) {
+        SourceOptions said = new SourceOptions(selected ? ImportSource.FILES : null,
+                format == null ? null : choice("format", format, DocumentFormat.values()),
+                encoding == null ? null : encoding(encoding), keepExtensions, keepFolder, null,
+                SourceOptions.DEFAULT_PREFIX, null,
+                searchPaths == null ? null : SearchPaths.of(searchPaths), null,
+                new FileLocation(folder, null, selected, item));
+        return ImportRecords
+                .files(files.read(caller, new NamespaceName(namespace), body == null ? new byte[0] : body, said));
     }
 
     @GetMapping("/api/v1/config-imports/{id}")

@@ -4,6 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemDetails;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.check.ItemSchemas;
@@ -19,12 +20,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Exports a namespace as a zip: one top-level file per item, the schemas, and the manifest {@code .roster.yml}. Equal items give
+ * Exports a namespace as a zip: the files of the items, the schemas, and the manifest {@code .roster.yml}. Equal items give
  * identical bytes. Thread-safe.
  */
 public final class ConfigExports {
@@ -40,15 +42,36 @@ public final class ConfigExports {
     private static final char FIRST_SPECIAL = 0xFE00;
 
     private final Store store;
+    private final RepositoryFiles repositories;
 
-    public ConfigExports(Store store) {
+    public ConfigExports(Store store, RepositoryFiles repositories) {
         this.store = store;
+        this.repositories = repositories;
     }
 
     /** Starts an export of a namespace at the local replica's current revision. */
     public Export begin(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
-        return new Export(store.view(), namespace, item -> caller.may(Role.READER, item.place()));
+        ReadView view = store.view();
+        return new Export(view, namespace, item -> caller.may(Role.READER, item.place()),
+                repositories.paths(view, namespace));
+    }
+
+    /** Returns a text in double quotes, as YAML 1.1 escapes it. */
+    static String quoted(String text) {
+        StringBuilder quoted = new StringBuilder("\"");
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == '"' || c == '\\') {
+                quoted.append('\\').append(c);
+            } else if (c < ' ' || (c >= FIRST_CONTROL && c <= LAST_CONTROL) || c == LINE_SEPARATOR
+                    || c == PARAGRAPH_SEPARATOR || c >= FIRST_SPECIAL) {
+                quoted.append("\\u%04x".formatted((int) c));
+            } else {
+                quoted.append(c);
+            }
+        }
+        return quoted.append('"').toString();
     }
 
     /** An export of one namespace at one revision. Not thread-safe. */
@@ -57,8 +80,11 @@ public final class ConfigExports {
         private final ConfigView view;
         private final NamespaceName namespace;
         private final Predicate<ItemKey> wanted;
+        private final Map<ItemName, String> followed;
 
-        private Export(ReadView store, NamespaceName namespace, Predicate<ItemKey> wanted) {
+        private Export(ReadView store, NamespaceName namespace, Predicate<ItemKey> wanted,
+                Map<ItemName, String> followed) {
+            this.followed = followed;
             this.wanted = wanted;
             this.store = store;
             this.view = new ConfigView(store);
@@ -83,12 +109,15 @@ public final class ConfigExports {
             StringBuilder description = new StringBuilder("version: ").append(RosterReader.VERSION)
                     .append("\nnamespace: \"")
                     .append(namespace).append("\"\nitems:").append(keys.isEmpty() ? " []\n" : "\n");
+            ExportedFiles files = new ExportedFiles(followed);
             for (ItemKey key : keys) {
                 Release release = view.getRelease(key);
-                String file = DocumentFile.nameFor(key.name().value(), release.entry().format());
-                describe(description, file, release, ItemNotes.read(store, key));
-                describeSpecific(description, SpecificProperties.read(store, key));
-                put(zip, file, release.content());
+                ItemDetails details = ItemNotes.read(store, key);
+                for (Map.Entry<String, String> file : files.of(release, details).entrySet()) {
+                    describe(description, file.getKey(), release, details);
+                    describeSpecific(description, SpecificProperties.read(store, key));
+                    put(zip, file.getKey(), file.getValue());
+                }
                 String schema = ItemSchemas.read(store, namespace, key.name().value()).text();
                 if (!schema.isEmpty()) {
                     put(zip, RosterReader.SCHEMAS + key.name() + ".json", schema);
@@ -123,23 +152,6 @@ public final class ConfigExports {
                 text.append("    ").append(RosterReader.SPECIFIC).append(":\n");
                 names.forEach(name -> text.append("      - ").append(quoted(name)).append('\n'));
             }
-        }
-
-        /** Returns a text in double quotes, as YAML 1.1 escapes it. */
-        private static String quoted(String text) {
-            StringBuilder quoted = new StringBuilder("\"");
-            for (int i = 0; i < text.length(); i++) {
-                char c = text.charAt(i);
-                if (c == '"' || c == '\\') {
-                    quoted.append('\\').append(c);
-                } else if (c < ' ' || (c >= FIRST_CONTROL && c <= LAST_CONTROL) || c == LINE_SEPARATOR
-                        || c == PARAGRAPH_SEPARATOR || c >= FIRST_SPECIAL) {
-                    quoted.append("\\u%04x".formatted((int) c));
-                } else {
-                    quoted.append(c);
-                }
-            }
-            return quoted.append('"').toString();
         }
 
         private static void put(ZipOutputStream zip, String path, String content) throws IOException {

@@ -60,6 +60,7 @@ public final class ConfigImports {
     private final ConfigReleases releases;
     private final ChangeSets changeSets;
     private final SecretVault vault;
+    private final RepositoryFiles repositories;
     private final LargeChanges large;
     private final Counter imports;
     private final Counter items;
@@ -73,12 +74,12 @@ public final class ConfigImports {
      * @param random generates ids for the parts of a large transaction
      */
     public ConfigImports(Store store, ConfigReleases releases, ChangeSets changeSets, SecretVault vault,
-            AuditStamp stamp,
-            LongSupplier random, MeterRegistry meters) {
+            RepositoryFiles repositories, AuditStamp stamp, LongSupplier random, MeterRegistry meters) {
         this.store = store;
         this.releases = releases;
         this.changeSets = changeSets;
         this.vault = vault;
+        this.repositories = repositories;
         this.large = new LargeChanges(new LargeTxn(store, random, LargeChanges.PARTS), stamp);
         this.imports = Counter.builder("roster.config.imports")
                 .description("Imports and copies of namespaces that this member has made").register(meters);
@@ -99,7 +100,8 @@ public final class ConfigImports {
      */
     public ImportReport run(Caller caller, NamespaceName to, byte[] archive, ImportOptions options, Progress progress) {
         caller.requireSomewhere(Role.EDITOR, to, Kind.ITEMS);
-        ArchiveReader.Reading reading = ArchiveReader.read(archive, options);
+        ArchiveReader.Reading reading = ArchiveReader.read(archive, options,
+                new Destination(store.view(), caller, to, repositories));
         return bring(caller, to, reading, options, progress);
     }
 

@@ -1,174 +1,111 @@
 package dev.roster.server.config.transfer;
 
+import dev.roster.server.config.ItemDetails;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.transfer.DocumentFile.Found;
-import java.util.ArrayList;
+import dev.roster.server.config.transfer.FileNames.Place;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * Reads a folder of documents, such as a Git working tree that Spring Cloud Config serves ({@code application.yml},
- * {@code orders-production.yml}, folders by application; see its reference, "Git Backend"). Hidden files and folders,
- * such as {@code .git}, and documentation are ignored. Other text files are resources, named by their path.
+ * Reads a folder of documents, such as a project or a Git working tree that Spring Cloud Config serves.
+ * {@link FileNames} tells their items. Hidden files and folders, such as {@code .git}, are ignored.
  */
 final class FilesReader implements SourceReader {
-    private static final String SHARED = "application";
+    private final Destination destination;
 
-    /**
-     * The item that a file maps to.
-     *
-     * @param name name of the item, null if no application reads the file
-     * @param takenFor how it was interpreted, or why it is skipped
-     */
-    private record Place(@Nullable String name, String takenFor) {}
+    FilesReader(Destination destination) {
+        this.destination = destination;
+    }
 
     @Override
     public void read(List<ArchiveEntry> entries, SourceOptions options, Findings findings) {
-        List<ArchiveEntry> resources = new ArrayList<>();
+        Predicate<ArchiveEntry> hidden = entry -> entry.isHidden() && options.location().item() == null;
+        List<ArchiveEntry> visible = entries.stream().filter(hidden.negate()).toList();
+        FileNames names = new FileNames(options, destination);
+        Optional<Function<ArchiveEntry, Place>> followed = names.inRepository(visible);
+        Function<ArchiveEntry, Place> rule = followed.orElseGet(() -> names.of(visible));
+        Map<List<String>, Map<ArchiveEntry, Place>> documents = new LinkedHashMap<>();
+        Map<ArchiveEntry, Place> resources = new TreeMap<>(
+                Comparator.comparing(ArchiveEntry::folder).thenComparing(ArchiveEntry::place));
         for (ArchiveEntry entry : entries) {
-            DocumentFile file = DocumentFile.of(entry.name()).orElse(null);
-            if (entry.isHidden() || (file == null && UnrelatedFiles.isDocumentation(entry.path()))) {
-                findings.ignore(entry.place(), entry.isHidden() ? "hidden" : "no extension of a document");
-            } else if (file == null || !addDocument(entry, file, options, findings)) {
-                resources.add(entry);
+            try {
+                Place place = hidden.test(entry) ? Place.skipped("hidden") : rule.apply(entry);
+                if (place.name() == null) {
+                    findings.ignore(entry.place(), place.takenFor());
+                } else if (place.format() == null) {
+                    resources.put(entry, place);
+                } else {
+                    documents.computeIfAbsent(
+                            List.of(place.name(),
+                                    JoinedFiles.isSpringFile(entry.name()) ? place.group() : entry.path()),
+                            _ -> new LinkedHashMap<>()).put(entry, place);
+                }
+            } catch (MalformedEntryException e) {
+                findings.addFlaw(entry.place(), null, e.flaw());
             }
         }
+        documents.forEach((key, files) -> {
+            ArchiveEntry first = JoinedFiles.lowestFirst(List.copyOf(files.keySet())).getFirst();
+            Place place = Objects.requireNonNull(files.get(first));
+            if (files.size() > 1) {
+                findings.addJoined(List.copyOf(files.keySet()), key.getFirst(), text -> new Found(DocumentFormat.YAML,
+                        text, ExportedFiles.details(place.path()), place.takenFor()));
+            } else {
+                // Git sync reads properties as Spring does.
+                findings.addFile(first, key.getFirst(),
+                        followed.isPresent() && place.format() == DocumentFormat.PROPERTIES
+                                ? StandardCharsets.ISO_8859_1
+                                : null,
+                        text -> document(first, place, text, options.location()));
+            }
+        });
         // Last, so that a resource never takes the name of a document. Those at the top win, as in Config server.
-        resources.sort(Comparator.comparing(ArchiveEntry::folder));
-        resources.forEach(entry -> addResource(entry, options, findings));
+        resources.forEach((entry, place) -> findings.addResource(entry, Objects.requireNonNull(place.name()),
+                ExportedFiles.details(place.path())));
     }
 
-    /** Adds or ignores a file; returns false if it is a resource instead. */
-    private static boolean addDocument(ArchiveEntry entry, DocumentFile file, SourceOptions options,
-            Findings findings) {
-        Place place = place(entry.folder(), file.stem(), options);
-        if (place.name != null) {
-            findings.addFile(entry,
-                    options.keepExtensions() ? place.name + entry.name().substring(file.stem().length()) : place.name,
-                    text -> isUnrelated(entry, file, text)
-                            ? new Found(DocumentFormat.TEXT, text, "plain text, since it is no Spring configuration")
-                            : document(file.format(), text, place.takenFor));
-            return true;
-        }
-        boolean hasProperties = file.format() == DocumentFormat.YAML || file.format() == DocumentFormat.PROPERTIES;
-        if (hasProperties) {
-            findings.ignore(entry.place(), place.takenFor);
-        }
-        return hasProperties;
-    }
-
-    private static boolean isUnrelated(ArchiveEntry entry, DocumentFile file, String text) {
-        return file.format() == DocumentFormat.YAML && !isOf(SHARED, file.stem())
-                && (UnrelatedFiles.isOfAnotherTool(entry.path(), text) || UnrelatedFiles.isList(text))
-                && file.format().check(text).isPresent();
-    }
-
-    /** A resource on a search path is named so that Config clients find it as they did there. */
-    private static void addResource(ArchiveEntry entry, SourceOptions options, Findings findings) {
-        String label = options.label();
-        SearchPaths paths = options.searchPaths();
-        SearchPaths.Place found = paths == null || entry.folder().isEmpty()
-                ? null
-                : paths.find(entry.folder(), SHARED, label).orElse(null);
-        if (found == null) {
-            boolean inLabel = label != null && entry.path().startsWith(label + "/");
-            findings.addResource(entry, entry.path().substring(inLabel ? (label + "/").length() : 0).replace('/', '.'));
-        } else if (found.label() != null && !found.label().equals(label)) {
-            findings.ignore(entry.place(), "of the label " + found.label());
-        } else {
-            int dot = entry.name().contains(".") ? entry.name().lastIndexOf('.') : entry.name().length();
-            findings.addResource(entry, (found.application() == null ? "" : found.application() + ".")
-                    + withProfile(entry.name().substring(0, dot), found.profile()) + entry.name().substring(dot));
-        }
-    }
-
-    private static String withProfile(String name, @Nullable String profile) {
-        return profile == null || name.endsWith("-" + profile) ? name : name + "-" + profile;
-    }
-
-    /** The Apollo portal exports a single namespace as an item list in a file that is named like a document. */
-    private static Found document(DocumentFormat format, String text, String takenFor) {
+    private Found document(ArchiveEntry entry, Place place, String text, FileLocation location) {
+        DocumentFormat format = Objects.requireNonNull(place.format());
+        ItemDetails details = ExportedFiles.details(place.path());
         if (LfsPointer.matches(text)) {
             throw new MalformedEntryException(ImportError.of(LfsPointer.PROBLEM, "the file itself: run git lfs pull"));
         }
-        return ApolloItems.isList(format, text)
-                ? new Found(format, ApolloItems.document(format, text),
-                        takenFor + ", in the form in which Apollo exports a namespace")
-                : new Found(format, text, takenFor);
+        if (location.selected() && JoinedFiles.names(text).isEmpty()) {
+            requireWhole(entry, Objects.requireNonNull(place.name()));
+        }
+        // The Apollo portal exports a single namespace as an item list in a file that is named like a document.
+        if (ApolloItems.isList(format, text)) {
+            return new Found(format, ApolloItems.document(format, text), details,
+                    place.takenFor() + ", in the form in which Apollo exports a namespace");
+        }
+        if (JsonList.isOne(format, text)) {
+            return new Found(DocumentFormat.TEXT, text, details, place.takenFor() + ", " + JsonList.TAKEN_FOR);
+        }
+        boolean mayBeText = place.mayBeText() || (format == DocumentFormat.YAML && !location.selected()
+                && !entry.name().startsWith(FileNames.SHARED)
+                && (UnrelatedFiles.isOfAnotherTool(entry.path(), text) || UnrelatedFiles.isList(text)));
+        return mayBeText && format.check(text).isPresent()
+                ? new Found(DocumentFormat.TEXT, text, details, "plain text, since it is no Spring configuration")
+                : new Found(format, text, details, place.takenFor());
     }
 
-    private static Place place(String path, String stem, SourceOptions options) {
-        String folder = path;
-        String ofLabel = "";
-        String label = options.label();
-        boolean atTheTop = options.searchPaths() == null || !options.searchPaths().needLabel();
-        if (label != null && atTheTop && (path + "/").startsWith(label + "/")) {
-            folder = path.substring(Math.min(path.length(), label.length() + 1));
-            ofLabel = " of the label " + label;
+    /** One of the files of an item would take the properties of the others away. */
+    private void requireWhole(ArchiveEntry entry, String item) {
+        List<String> files = destination.item(item).map(release -> JoinedFiles.names(release.content()))
+                .orElse(List.of());
+        if (files.stream().anyMatch(file -> ("/" + file).endsWith("/" + entry.name()))) {
+            throw new MalformedEntryException(ImportError.of("is only a part of the item " + item,
+                    String.join(" and ", files) + " together, or their folder"));
         }
-        if (folder.isEmpty()) {
-            return new Place(stem, "file" + ofLabel);
-        }
-        if (options.searchPaths() != null) {
-            return onSearchPath(folder, stem, options.searchPaths(), label);
-        }
-        String name = name(folder, stem);
-        String last = folder.substring(folder.lastIndexOf('/') + 1);
-        return new Place(name, name.startsWith(folder.replace('/', '.') + "." + stem)
-                ? "file" + ofLabel + ", with the folder " + folder + " in front of its name"
-                : "file" + ofLabel + " of the application " + last);
-    }
-
-    /** Returns the name of the item for a file in a folder, empty if no application reads the file. */
-    static Optional<String> nameOnSearchPath(String folder, String stem, SearchPaths paths, String label) {
-        return Optional.ofNullable(onSearchPath(folder, stem, paths, label).name);
-    }
-
-    /** As in Spring Cloud Config, an application reads files with its own name and those named "application". */
-    private static Place onSearchPath(String folder, String stem, SearchPaths paths, @Nullable String label) {
-        SearchPaths.Place found = paths.find(folder, stem, label).orElse(null);
-        if (found == null) {
-            return new Place(null, "on none of the search paths");
-        }
-        if (found.label() != null && !found.label().equals(label)) {
-            return new Place(null, "of the label " + found.label());
-        }
-        String application = found.application();
-        String name = stem;
-        if (application != null) {
-            if (isOf(SHARED, stem)) {
-                name = application + stem.substring(SHARED.length());
-            } else if (!isOf(application, stem)) {
-                return new Place(null,
-                        "not read by any application: in the folder of " + application + ", but named differently");
-            }
-        }
-        return new Place(withProfile(name, found.profile()),
-                "file" + (application == null ? "" : " of the application " + application)
-                        + (found.profile() == null ? "" : " for the profile " + found.profile()));
-    }
-
-    private static boolean isOf(String application, String stem) {
-        return stem.equals(application) || stem.startsWith(application + "-");
-    }
-
-    /**
-     * Returns the item name. {@code application} in a folder maps to the application named by the folder, and a file
-     * that starts with its folder's name does not repeat it. Other folders become a dotted prefix.
-     */
-    static String name(String folder, String stem) {
-        if (folder.isEmpty()) {
-            return stem;
-        }
-        String path = folder.replace('/', '.');
-        String last = folder.substring(folder.lastIndexOf('/') + 1);
-        String above = path.substring(0, path.length() - last.length());
-        if (isOf(SHARED, stem)) {
-            return path + stem.substring(SHARED.length());
-        }
-        return isOf(last, stem) ? above + stem : path + "." + stem;
     }
 }

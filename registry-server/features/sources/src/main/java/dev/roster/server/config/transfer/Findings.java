@@ -4,6 +4,7 @@ import dev.roster.internal.DecodedText;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
+import dev.roster.server.config.ItemDetails;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.check.ItemSchemas;
@@ -13,6 +14,7 @@ import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.secret.DocumentSecrets;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.transfer.DocumentFile.Found;
+import dev.roster.server.config.transfer.FileDocuments.FileDocument;
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
 import dev.roster.server.config.transfer.ImportPlan.Candidate;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
@@ -20,12 +22,15 @@ import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the items of an archive by name, and its ignored and malformed entries. Not thread-safe. */
@@ -33,6 +38,7 @@ final class Findings {
     private final SortedMap<ItemName, Candidate> candidates = new TreeMap<>();
     private final Map<ItemName, String> schemas = new TreeMap<>();
     private final List<ImportedItem> rest = new ArrayList<>();
+    private final List<FileDocument> invalid = new ArrayList<>();
     private final @Nullable String comment;
     private final @Nullable Charset encoding;
     private @Nullable String origin;
@@ -54,13 +60,41 @@ final class Findings {
      * @param reading converts the text to a document; throws {@link InvalidArgumentException} for invalid details
      */
     void addFile(ArchiveEntry entry, String name, Function<String, Found> reading) {
+        addFile(entry, name, null, reading);
+    }
+
+    /** Does the same with an encoding for text that is not UTF-8, which counts if the caller has given none. */
+    void addFile(ArchiveEntry entry, String name, @Nullable Charset usual, Function<String, Found> reading) {
         try {
-            DecodedText text = entry.text(ImportLimits.MAX_DOCUMENT_BYTES, encoding);
+            DecodedText text = entry.text(ImportLimits.MAX_DOCUMENT_BYTES, encoding == null ? usual : encoding);
             add(entry.place(), name, text.charset(), reading.apply(text.text()));
         } catch (InvalidArgumentException e) {
             addFlaw(entry.place(), name, ImportError.of("has the " + e.field() + " " + e.value(), e.expected()));
         } catch (MalformedEntryException e) {
             addFlaw(entry.place(), name, e.flaw());
+        }
+    }
+
+    /** Adds {@linkplain JoinedFiles files that Spring reads as one} as an item, or records the error of each. */
+    void addJoined(List<ArchiveEntry> files, String name, Function<String, Found> reading) {
+        List<ArchiveEntry> sorted = JoinedFiles.lowestFirst(files);
+        ArchiveEntry first = sorted.getFirst();
+        String folder = first.path().substring(0, first.path().length() - first.name().length());
+        List<JoinedFiles.Part> parts = new ArrayList<>();
+        for (ArchiveEntry file : sorted) {
+            Findings alone = new Findings(null, encoding);
+            String part = file.path().startsWith(folder) ? file.path().substring(folder.length()) : file.name();
+            alone.addFile(file, name, text -> new Found(new JoinedFiles.Part(part, text).format(), text, ""));
+            alone.candidates().forEach(one -> parts.add(new JoinedFiles.Part(part, one.publication().content())));
+            rest.addAll(alone.rest);
+        }
+        if (parts.size() == files.size()) {
+            String others = parts.stream().skip(1).map(JoinedFiles.Part::name).collect(Collectors.joining(" and "));
+            addFile(first, name, _ -> {
+                Found found = reading.apply(JoinedFiles.join(parts));
+                return new Found(DocumentFormat.YAML, found.content(), found.details(),
+                        found.takenFor() + ", joined with " + others + ", which overrides it", found.specific());
+            });
         }
     }
 
@@ -80,7 +114,7 @@ final class Findings {
             Candidate other = candidates.putIfAbsent(candidate.name(), candidate);
             if (other != null) {
                 addFlaw(entry, name, ImportError.of("has the name of " + other.entry(),
-                        "each item once: rename one, or set keepExtensions if only the extensions differ"));
+                        "each item once: rename one, or set keepExtensions for files that no starter reads"));
                 return;
             }
             if (candidates.size() > ImportLimits.MAX_ITEMS) {
@@ -88,6 +122,7 @@ final class Findings {
                         "at most as many");
             }
         } catch (InvalidDocumentException e) {
+            invalid.add(new FileDocument(entry, name, found.format(), found.content()));
             addFlaw(entry, name, new ImportError(e.flaw().line(), e.flaw().column(), e.flaw().problem(),
                     e.flaw().expected()));
         } catch (InvalidArgumentException e) {
@@ -97,7 +132,7 @@ final class Findings {
     }
 
     /** Adds a file as plain text. It never fails the import: one that cannot be an item is ignored with the reason. */
-    void addResource(ArchiveEntry entry, String name) {
+    void addResource(ArchiveEntry entry, String name, ItemDetails details) {
         try {
             if (has(new ItemName(name))) {
                 ignore(entry.place(), "another file is the item " + name);
@@ -105,7 +140,7 @@ final class Findings {
             }
             DecodedText text = entry.text(ImportLimits.MAX_DOCUMENT_BYTES, encoding);
             whyNoResource(text.text()).ifPresentOrElse(reason -> ignore(entry.place(), reason), () -> add(entry.place(),
-                    name, text.charset(), new Found(DocumentFormat.TEXT, text.text(), "plain text resource")));
+                    name, text.charset(), new Found(DocumentFormat.TEXT, text.text(), details, "plain text resource")));
         } catch (InvalidArgumentException e) {
             ignore(entry.place(), "its path is not a valid item name: expected " + e.expected());
         } catch (MalformedEntryException e) {
@@ -187,6 +222,18 @@ final class Findings {
     /** Returns the malformed and ignored entries, in the order found. */
     List<ImportedItem> rest() {
         return rest;
+    }
+
+    /** Sorts the malformed and ignored entries into the order of their archive. */
+    void sortRest(List<ArchiveEntry> entries) {
+        Map<String, Integer> order = new HashMap<>();
+        entries.forEach(entry -> order.putIfAbsent(entry.place(), order.size()));
+        rest.sort(Comparator.comparingInt(item -> order.getOrDefault(item.entry(), order.size())));
+    }
+
+    /** Returns the malformed entries whose text is not valid in its format. */
+    List<FileDocument> invalid() {
+        return invalid;
     }
 
     /** Returns the number of malformed entries. */

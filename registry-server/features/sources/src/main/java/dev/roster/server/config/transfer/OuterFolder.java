@@ -3,7 +3,6 @@ package dev.roster.server.config.transfer;
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
 import dev.roster.server.config.transfer.SourceOptions.ImportSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OuterFolder {
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
-    private static final String SHARED = "application";
+
     private static final Set<String> DESCRIPTIONS = Set.of(RosterReader.DESCRIPTION, NacosReader.DESCRIPTION,
             NacosReader.OLD_DESCRIPTION);
 
@@ -28,13 +27,18 @@ final class OuterFolder {
      * @return null if there is none
      * @throws UnusableArchiveException if only the caller can tell whether it belongs to the names
      */
-    static @Nullable String find(List<ArchiveEntry> entries, String comment, SourceOptions options) {
+    static @Nullable String find(List<ArchiveEntry> entries, String comment, SourceOptions options,
+            Destination destination) {
         String folder = entries.isEmpty() ? null : entries.getFirst().firstFolder();
         if (folder == null || !entries.stream().allMatch(entry -> folder.equals(entry.firstFolder()))) {
             return null;
         }
         if (options.keepFolder() != null) {
             return options.keepFolder() ? null : folder;
+        }
+        // The caller has packed a folder that it knows, or this is the folder of a project's sources.
+        if (options.location().folder() != null || folder.equals("src")) {
+            return null;
         }
         List<ArchiveEntry> inside = entries.stream().map(entry -> entry.outOf(folder)).toList();
         if (inside.stream().anyMatch(entry -> DESCRIPTIONS.contains(entry.path()))
@@ -45,34 +49,21 @@ final class OuterFolder {
                 || (options.source() != null && options.source() != ImportSource.FILES)) {
             return null;
         }
-        return COMMIT.matcher(comment).matches() || isAround(folder, entries, inside, options) ? folder : null;
+        return COMMIT.matcher(comment).matches() || isAround(folder, entries, inside, options, destination)
+                ? folder
+                : null;
     }
 
     private static boolean isAround(String folder, List<ArchiveEntry> entries, List<ArchiveEntry> inside,
-            SourceOptions options) {
+            SourceOptions options, Destination destination) {
         SearchPaths paths = options.searchPaths();
         if (paths != null && entries.stream()
-                .anyMatch(entry -> paths.find(entry.folder(), SHARED, options.label()).isPresent())) {
+                .anyMatch(entry -> paths.find(entry.folder(), FileNames.SHARED, options.label()).isPresent())) {
             return false;
         }
-        List<ArchiveEntry> documents = inside.stream()
-                .filter(entry -> !entry.isHidden() && DocumentFile.of(entry.name()).isPresent()).toList();
-        if (documents.isEmpty()) {
-            return false;
-        }
-        boolean others = documents.stream()
-                .anyMatch(entry -> !entry.folder().isEmpty() || !(isOf(SHARED, entry) || isOf(folder, entry)));
-        if (!others && documents.stream().anyMatch(entry -> isOf(SHARED, entry))) {
-            throw new UnusableArchiveException("", "has all documents in the folder " + folder
-                    + ", which may be an application's folder or just an enclosing one",
-                    "keepFolder to be set: true for the item " + folder + ", false for the item " + SHARED);
-        }
-        return others;
-    }
-
-    private static boolean isOf(String application, ArchiveEntry entry) {
-        String name = entry.name();
-        return Objects.equals(DocumentFile.of(name).map(DocumentFile::stem).orElse(null), application)
-                || name.startsWith(application + "-");
+        return inside.stream()
+                .anyMatch(entry -> !entry.isHidden() && DocumentFile.of(entry.name())
+                        .filter(file -> !entry.folder().isEmpty() || !FileNames.isOf(folder, file.stem())).isPresent())
+                && new FileNames(options, destination).folderInNames(folder, inside).isEmpty();
     }
 }

@@ -6,16 +6,19 @@ import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.specific.SpecificProperties;
 import dev.roster.server.config.transfer.DocumentFile.Found;
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
-/** Reads what {@link ConfigExports} writes: top-level files and the manifest {@code .roster.yml}. */
+/** Reads what {@link ConfigExports} writes: files and the manifest {@code .roster.yml}. */
 final class RosterReader implements SourceReader {
     static final String DESCRIPTION = ".roster.yml";
 
@@ -42,6 +45,7 @@ final class RosterReader implements SourceReader {
                         .forEach(item -> described.put(item.getOrDefault("file", ""), item));
             }
         }
+        Map<Map<String, String>, List<ArchiveEntry>> items = new LinkedHashMap<>();
         for (ArchiveEntry entry : entries) {
             Map<String, String> description = described.remove(entry.path());
             if (entry.path().startsWith(SCHEMAS) && entry.path().endsWith(".json")) {
@@ -54,9 +58,13 @@ final class RosterReader implements SourceReader {
                 findings.addFlaw(entry.place(), null,
                         ImportError.of("is not described", "an entry for it in " + DESCRIPTION));
             } else {
-                add(entry, description, findings);
+                Map<String, String> item = new LinkedHashMap<>(description);
+                // The files of a joined item differ in nothing else.
+                item.put("file", JoinedFiles.isSpringFile(entry.name()) ? "" : entry.path());
+                items.computeIfAbsent(item, _ -> new ArrayList<>()).add(entry);
             }
         }
+        items.forEach((description, files) -> add(files, description, findings));
         described.keySet().stream().sorted().forEach(
                 path -> findings.addFlaw(path, null,
                         ImportError.of("is described, but missing", "a file of that path")));
@@ -70,7 +78,8 @@ final class RosterReader implements SourceReader {
         }
     }
 
-    private static void add(ArchiveEntry entry, Map<String, String> description, Findings findings) {
+    private static void add(List<ArchiveEntry> files, Map<String, String> description, Findings findings) {
+        ArchiveEntry entry = files.getFirst();
         String name = description.getOrDefault("name", "");
         String said = description.getOrDefault("format", "");
         Optional<DocumentFormat> format = Arrays.stream(DocumentFormat.values())
@@ -80,9 +89,13 @@ final class RosterReader implements SourceReader {
                     ImportError.of("has the format " + said, "one of yaml, properties, json, toml, xml, text"));
             return;
         }
-        findings.addFile(entry, name,
-                text -> new Found(format.get(), text, details(description), "item " + name + " of Roster",
-                        specific(description)));
+        Function<String, Found> reading = text -> new Found(format.get(), text, details(description),
+                "item " + name + " of Roster", specific(description));
+        if (files.size() > 1) {
+            findings.addJoined(files, name, reading);
+        } else {
+            findings.addFile(entry, name, reading);
+        }
     }
 
     private static List<String> specific(Map<String, String> description) {

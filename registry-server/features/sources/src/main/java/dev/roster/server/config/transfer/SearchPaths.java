@@ -109,7 +109,7 @@ public final class SearchPaths {
 
     /** Returns the item name for a file stem in a folder, as in an import; empty if no application reads it. */
     public Optional<String> itemName(String folder, String stem, String label) {
-        return FilesReader.nameOnSearchPath(folder, stem, this, label);
+        return FileNames.nameOnSearchPath(folder, stem, this, label);
     }
 
     /** Returns whether a path has folders for labels. */

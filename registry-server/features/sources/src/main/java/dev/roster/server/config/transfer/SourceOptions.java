@@ -20,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param dataKey the last segment of Consul keys that hold documents, null to assume {@value #DEFAULT_DATA_KEY}
  * @param searchPaths the search paths of a Spring Cloud Config tree, null to take folders as they are
  * @param label which label of such a tree to take, null if it has no folders for labels
+ * @param location where the files come from
  */
 public record SourceOptions(@Nullable ImportSource source, @Nullable DocumentFormat format, @Nullable Charset encoding,
         boolean keepExtensions, @Nullable Boolean keepFolder, @Nullable String environment, String prefix,
-        @Nullable String dataKey, @Nullable SearchPaths searchPaths, @Nullable String label) {
+        @Nullable String dataKey, @Nullable SearchPaths searchPaths, @Nullable String label, FileLocation location) {
 
     /** Where Spring Cloud Consul looks by default. */
     public static final String DEFAULT_PREFIX = "config";
@@ -32,7 +33,7 @@ public record SourceOptions(@Nullable ImportSource source, @Nullable DocumentFor
     static final String DEFAULT_DATA_KEY = "data";
 
     public static final SourceOptions DEFAULT = new SourceOptions(null, null, null, false, null, null, DEFAULT_PREFIX,
-            null, null, null);
+            null, null, null, FileLocation.UNKNOWN);
 
     private static final Pattern ENVIRONMENT = Pattern.compile("[A-Za-z0-9_-]{1,64}");
     private static final Pattern DATA_KEY = Pattern.compile("[^/\\p{Cntrl}]{1,128}");
@@ -61,7 +62,12 @@ public record SourceOptions(@Nullable ImportSource source, @Nullable DocumentFor
 
     public SourceOptions with(ImportSource from) {
         return new SourceOptions(from, format, encoding, keepExtensions, keepFolder, environment, prefix, dataKey,
-                searchPaths, label);
+                searchPaths, label, location);
+    }
+
+    public SourceOptions with(FileLocation where) {
+        return new SourceOptions(source, format, encoding, keepExtensions, keepFolder, environment, prefix, dataKey,
+                searchPaths, label, where);
     }
 
     /** The product that an archive was exported from. */

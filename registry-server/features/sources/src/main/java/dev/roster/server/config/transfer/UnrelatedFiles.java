@@ -7,10 +7,17 @@ public final class UnrelatedFiles {
     private static final Pattern DOCUMENTATION = Pattern
             .compile("(?i).*\\.(?:md|markdown|adoc|rst)|(?:readme|licen[cs]e|notice|changelog|codeowners)(?:\\.txt)?");
     private static final Pattern TOOL = Pattern.compile("(?i)(?:mkdocs|docker-compose)(?:[.-].*)?\\.ya?ml");
+    private static final Pattern BUILD = Pattern.compile(
+            "pom\\.xml|(?:build|settings)\\.gradle(?:\\.kts)?|gradle(?:-wrapper)?\\.properties|(?:mvnw|gradlew)(?:\\.cmd|\\.bat)?");
     private static final Pattern COMPOSE = Pattern.compile("compose(?:\\..*)?\\.ya?ml");
     private static final Pattern LIST_OF_MAPPINGS = Pattern.compile(" *- +[\\w.]+:(?: .*)?");
 
     private UnrelatedFiles() {}
+
+    /** Returns whether a path names a build file of Maven or Gradle. */
+    static boolean isOfBuild(String path) {
+        return BUILD.matcher(name(path)).matches();
+    }
 
     /** Returns whether a path names a file for people, such as a README. */
     public static boolean isDocumentation(String path) {

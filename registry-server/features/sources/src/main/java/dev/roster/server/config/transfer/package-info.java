@@ -13,8 +13,10 @@
  * before anything is decided.
  *
  * <p>A copy does not reveal whether a secret is equal in a target whose secrets the caller may not read: such an item
- * counts as different. An archive with only {@code orders/application.yml} is ambiguous, so it needs
- * {@code keepFolder}.
+ * counts as different.
+ *
+ * <p>{@code FileNames} decides which item a file is. {@link dev.roster.server.config.transfer.FileDocuments} gives the
+ * same reading to clients that publish item by item.
  *
  * <h2>Consul exports</h2>
  *

@@ -291,11 +291,11 @@ class ConfigImportsTest extends ImportFixture {
 
     @Test
     void refusesTwoEntriesOfOneName() {
-        ImportReport report = bring(Zips.of(files("a.yml", "a: 1", "a.properties", "a=1")),
+        ImportReport report = bring(Zips.of(files("a.yml", "a: 1", "a.json", "{}")),
                 ImportOptions.DEFAULT.asPreview());
 
         assertThat(report.items().getLast().flaw()).isEqualTo(ImportError.of("has the name of a.yml",
-                "each item once: rename one, or set keepExtensions if only the extensions differ"));
+                "each item once: rename one, or set keepExtensions for files that no starter reads"));
     }
 
     @Test

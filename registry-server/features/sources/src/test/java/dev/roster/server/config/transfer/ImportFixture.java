@@ -11,6 +11,7 @@ import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.git.GitFiles;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.fixture.Callers;
@@ -49,10 +50,10 @@ abstract class ImportFixture {
     final SecretVault vault = Vaults.open(local).with(remote.clients);
     final ConfigReleases releases = DefaultPlans.releases(local, vault);
     final ConfigImports imports = imports(local.store, releases);
-    final ConfigExports exports = new ConfigExports(local.store);
+    final ConfigExports exports = new ConfigExports(local.store, new GitFiles());
 
     final ConfigImports imports(Store store, ConfigReleases over) {
-        return new ConfigImports(store, over, new ChangeSets(store, local.clock, vault), vault, audit,
+        return new ConfigImports(store, over, new ChangeSets(store, local.clock, vault), vault, new GitFiles(), audit,
                 new SplittableRandom(1)::nextLong, meters);
     }
 

@@ -37,7 +37,7 @@ class PeoplesArchivesTest extends ImportFixture {
                 (String) (field.equals("prefix") ? value : "config"),
                 (String) (field.equals("dataKey") ? value : null),
                 (SearchPaths) (field.equals("searchPaths") ? value : null),
-                (String) (field.equals("label") ? value : null));
+                (String) (field.equals("label") ? value : null), FileLocation.UNKNOWN);
     }
 
     private ImportReport bring(byte[] archive, SourceOptions said) {
@@ -185,7 +185,7 @@ class PeoplesArchivesTest extends ImportFixture {
         assertThat(bring(Zips.of(tree), said("label", "v2")).items()).extracting(ImportedItem::name)
                 .contains("billing", "orders.stock");
         SourceOptions labelled = new SourceOptions(null, null, null, false, null, null, "config", null,
-                SearchPaths.of("{label}/{application}"), "v2");
+                SearchPaths.of("{label}/{application}"), "v2", FileLocation.UNKNOWN);
         assertThat(bring(Zips.of(files("v1/a/a.yml", "", "v2/a/a.yml", "b: 1\n")), labelled).items())
                 .extracting(ImportedItem::entry, ImportedItem::outcome)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple("v2/a/a.yml", Outcome.CREATED),
@@ -327,8 +327,11 @@ class PeoplesArchivesTest extends ImportFixture {
         for (String marked : new String[]{"UTF-8", "UTF-16LE", "UTF-16BE"}) {
             assertRead(file, text, ("\ufeff" + text).getBytes(Charset.forName(marked)), marked, SourceOptions.DEFAULT);
         }
-        assertRead(file, text, text.getBytes(StandardCharsets.UTF_16LE), "UTF-16LE",
-                said("encoding", StandardCharsets.UTF_16LE));
+        byte[] unmarked = text.getBytes(StandardCharsets.UTF_16LE);
+        assertThat(
+                bring(Zips.of(file, unmarked), ImportOptions.DEFAULT.asPreview()).items().getFirst().flaw().problem())
+                .containsAnyOf("UTF-16 without a byte-order mark", "is not UTF-8");
+        assertRead(file, text, unmarked, "UTF-16LE", said("encoding", StandardCharsets.UTF_16LE));
         byte[] latin = text.getBytes(StandardCharsets.ISO_8859_1);
         assertThat(bring(Zips.of(file, latin), ImportOptions.DEFAULT.asPreview()).items().getFirst().flaw().problem())
                 .isEqualTo("is not UTF-8: found the byte FC");
@@ -364,7 +367,7 @@ class PeoplesArchivesTest extends ImportFixture {
                             + ", expected a zip file, or the JSON of consul kv export");
         }
         assertThatThrownBy(() -> bring("a: 1".getBytes(StandardCharsets.UTF_8), ImportOptions.DEFAULT))
-                .hasMessageContaining("a single document is published, or packed as a zip");
+                .hasMessageContaining("a single document needs its name");
         assertThatThrownBy(() -> bring("[]".getBytes(StandardCharsets.UTF_8), said("source", ImportSource.NACOS)))
                 .hasMessageContaining("is not a zip file").hasMessageContaining("nacos");
         assertThatThrownBy(() -> bring(Zips.of(files()), said("source", ImportSource.CONSUL)))

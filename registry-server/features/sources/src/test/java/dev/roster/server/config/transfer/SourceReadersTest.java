@@ -37,7 +37,8 @@ class SourceReadersTest extends ImportFixture {
     @Test
     void keepsExtensionsIfTold() {
         ImportOptions keep = new ImportOptions(
-                new SourceOptions(null, null, null, true, null, null, "config", null, null, null), ConflictChoice.FAIL,
+                new SourceOptions(null, null, null, true, null, null, "config", null, null, null, FileLocation.UNKNOWN),
+                ConflictChoice.FAIL,
                 false, false, "moved");
 
         bring(Zips.of(files("DEFAULT_GROUP/a.yaml", "a: 1", "DEFAULT_GROUP/a.json", "{}", ".meta.yml", "")), keep);
@@ -72,7 +73,8 @@ class SourceReadersTest extends ImportFixture {
 
     private static ImportOptions inEnvironment(String environment) {
         return ImportOptions.DEFAULT
-                .with(new SourceOptions(null, null, null, false, null, environment, "config", null, null, null));
+                .with(new SourceOptions(null, null, null, false, null, environment, "config", null, null, null,
+                        FileLocation.UNKNOWN));
     }
 
     @Test
@@ -128,7 +130,7 @@ class SourceReadersTest extends ImportFixture {
             "team/orders,application,team.orders", "team/orders,orders-prod,team.orders-prod",
             "shared,limits,shared.limits", "a/b,c,a.b.c", "orders,ordersx,orders.ordersx"})
     void namesFilesOfATreeByTheirFolders(String folder, String stem, String name) {
-        assertThat(FilesReader.name(folder, stem)).isEqualTo(name);
+        assertThat(FileNames.name(folder, stem)).isEqualTo(name);
     }
 
     @Test
