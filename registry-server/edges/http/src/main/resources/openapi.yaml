@@ -9832,7 +9832,7 @@ components:
       description: '`counter-mismatch`: the counter has a different value; `conflict`: the sum does not fit, or there are too many counters. Nothing was changed'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     PropertyNotEditable:
-      description: '`property-not-editable`. The violation `reason` has one of `unreadable`, `no_document`, `missing`, `exists`, `shared`, `inherited`, `list_gap`, `moves_secret`, `no_comment`, `separator`, `layout` and `too_many`; each violation `property` names another property that is in the way'
+      description: '`property-not-editable`. The violation `reason` has one of `unreadable`, `no_document`, `missing`, `exists`, `shared`, `inherited`, `overridden`, `order`, `list_gap`, `moves_secret`, `no_comment`, `separator`, `layout` and `too_many`; each violation `property` names another property that is in the way'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     QueueConflict:
       description: '`queue-full`: the queue holds as many items as it may; or `conflict`. Nothing was changed'
@@ -12116,7 +12116,7 @@ components:
       additionalProperties: false
       properties:
         action: {$ref: '#/components/schemas/PropertyEditRequestAction'}
-        document: {type: integer, format: int32, default: 0, description: The number after the last document starts a new one}
+        document: {type: integer, format: int32, description: 'From 0; the number after the last document starts a new one. By default the one in which the property wins, among those with the activation conditions of the first'}
         name: {type: string, maxLength: 1000, description: 'Required. `delete` also takes the name of a whole list or mapping'}
         value: {type: string, description: 'The value, or a comment of at most 4,000 characters; required except for `delete`'}
     PropertyEditsRequest:
@@ -12124,7 +12124,7 @@ components:
       additionalProperties: false
       properties:
         format: {$ref: '#/components/schemas/ConfigFormat'}
-        content: {type: string, description: 'The text to edit, such as an earlier result; by default that of the base version'}
+        content: {type: string, description: 'The text to edit, such as an earlier result; by default that of the base version. With it, the item need not exist'}
         edits: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/PropertyEditRequest'}}
     PropertyVersion:
       type: object
@@ -12587,6 +12587,7 @@ components:
         obstacle: {$ref: '#/components/schemas/PromotionObstacle'}
         marks: {type: array, items: {$ref: '#/components/schemas/PropertyMark'}}
         selectable: {type: boolean, description: 'Whether the caller can promote it by naming it, which may also hold for the obstacle secret'}
+        targetName: {type: string, description: 'How the target spells it, if otherwise. Promoting it gives it the spelling of the source'}
     PromotableItem:
       type: object
       required: [name]

@@ -93,7 +93,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
                 .resideInAnyPackage(
                         platformAnd(in(part + ".."), in("store"), in("migration"), in("argument"), in("security"),
                                 in("history"), in("problem"),
-                                "io.micrometer.core..", "dev.roster.routing", "dev.roster.api.secrets"))
+                                "io.micrometer.core..", "dev.roster.routing", "dev.roster.api.secrets",
+                                "org.eclipse.jgit.diff"))
                 .because("features change for different reasons; what two of them share is said in the store"));
     }
 

@@ -14,16 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param marks the marks that make it environment-specific
  * @param selectable whether the caller can promote it by naming it, which may also hold for the obstacle
  *     {@code secret}; null from servers that do not report it
+ * @param targetName how the target spells it, if otherwise; promoting it gives it the source's spelling
  */
 public record PromotableProperty(String name, @Nullable PropertyOrigin from, @Nullable PropertyOrigin to,
         List<String> items, @Nullable PromotionObstacle obstacle, List<PropertyMark> marks,
-        @Nullable Boolean selectable) {
-
-    /** Creates one without {@code selectable}. */
-    public PromotableProperty(String name, @Nullable PropertyOrigin from, @Nullable PropertyOrigin to,
-            List<String> items, @Nullable PromotionObstacle obstacle, List<PropertyMark> marks) {
-        this(name, from, to, items, obstacle, marks, null);
-    }
+        @Nullable Boolean selectable, @Nullable String targetName) {
 
     public PromotableProperty {
         items = List.copyOf(items);

@@ -229,7 +229,8 @@ final class ConfigPromoteCommand extends ApiCommand {
     private String describe(PromotionComparison comparison) {
         List<String> lines = new ArrayList<>();
         for (PromotableProperty one : comparison.properties()) {
-            lines.add("property " + one.name() + ": " + value(one.to() == null ? null : one.to().value()) + " -> "
+            lines.add("property " + one.name() + (one.targetName() == null ? "" : " (now " + one.targetName() + ")")
+                    + ": " + value(one.to() == null ? null : one.to().value()) + " -> "
                     + value(one.from() == null ? null : one.from().value())
                     + (one.obstacle() == null
                             ? " in " + String.join(", ", one.items())

@@ -28,14 +28,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,8 +56,8 @@ final class EditCommands {
         @Option(names = "--secret", description = "Store the values as secrets.")
         private boolean secret;
 
-        @Option(names = "--document", paramLabel = "NUMBER", description = "Which document of an item with several, from 1. Default: 1.")
-        private int document = 1;
+        @Option(names = "--document", paramLabel = "NUMBER", description = "Which document of an item with several, from 1. Default: the one whose value wins, else 1.")
+        private @Nullable Integer document;
 
         @Option(names = "--create", description = "Create the item as YAML if it does not exist.")
         private boolean create;
@@ -83,11 +80,10 @@ final class EditCommands {
                         + ". To create it, add --create.");
             }
             ConfigFormat format = current == null ? ConfigFormat.YAML : current.format();
-            String text = current == null
-                    ? newYaml(edits)
-                    : api.ask(api.post("/configs/{item}/property-edits", item).readOnly()
-                            .body(new PropertyEditsRequest(format, current.content(), edits)), ItemProperties.class)
-                            .content();
+            String text = api.ask(api.post("/configs/{item}/property-edits", item).readOnly()
+                    .body(new PropertyEditsRequest(format, current == null ? "" : current.content(), edits)),
+                    ItemProperties.class)
+                    .content();
             Document next = Document.of(api, item, item, format, Objects.requireNonNull(text), current);
             if (current != null) {
                 edits.forEach(edit -> warnIfOverridden(api, String.valueOf(edit.name())));
@@ -102,25 +98,15 @@ final class EditCommands {
         }
 
         private void warnIfOverridden(NamespaceApi api, String name) {
-            api.ask(api.get("/configs/{item}/properties", item).query("q", name), ItemProperties.class).properties()
-                    .stream().filter(one -> one.name().equals(name) && one.document() >= document)
+            ItemProperties all = api.ask(api.get("/configs/{item}/properties", item).query("q", name),
+                    ItemProperties.class);
+            int edited = document == null ? 0 : document - 1;
+            all.properties().stream().filter(one -> one.name().equals(name) && one.document() > edited
+                    && (document != null || !all.conditions().get(one.document()).equals(all.conditions().get(0))))
                     .forEach(one -> api.terminal().err()
                             .println(new Diagnostic(item, one.line(), 1, Diagnostic.Severity.WARNING,
                                     "A later document sets " + name + " too, and wins where it is active. --document="
                                             + (one.document() + 1) + " changes that one.")));
-        }
-
-        private static String newYaml(List<PropertyEditRequest> edits) {
-            Yaml yaml = new Yaml();
-            return edits.stream().filter(one -> one.value() != null)
-                    .map(one -> yaml
-                            .dumpAsMap(Collections.singletonMap(one.name(), typed(String.valueOf(one.value())))))
-                    .collect(Collectors.joining());
-        }
-
-        /** Leaves out the quotes where YAML keeps the text without them. */
-        private static Object typed(String value) {
-            return value.matches("true|false|0|-?[1-9]\\d*") ? new Yaml().load(value) : value;
         }
 
         private List<PropertyEditRequest> edits(Terminal terminal) throws IOException, Refused {
@@ -129,11 +115,15 @@ final class EditCommands {
                 throw new Refused(ExitCode.USAGE,
                         "Give each property as NAME=VALUE, such as timeout=5s, or --remove=NAME.");
             }
+            Integer number = document == null ? null : document - 1;
             List<PropertyEditRequest> edits = new ArrayList<>();
             for (String property : properties) {
                 String[] parts = property.split("=", 2);
                 if (secret && parts[0].matches("[^\\[]*:.*")) {
                     throw new Refused(ExitCode.USAGE, "A name has a colon, and would not be secret. Write NAME=VALUE.");
+                }
+                if (removed.contains(parts[0])) {
+                    throw new Refused(ExitCode.USAGE, parts[0] + " is both set and removed. Choose one.");
                 }
                 String value = parts[1];
                 if (value.equals("-")) {
@@ -142,11 +132,11 @@ final class EditCommands {
                         throw new Refused("Standard input is empty. For an empty value, write " + parts[0] + "=.");
                     }
                 }
-                edits.add(new PropertyEditRequest(PropertyEditRequest.Action.SET, document - 1, parts[0],
+                edits.add(new PropertyEditRequest(PropertyEditRequest.Action.SET, number, parts[0],
                         (secret ? "{secret}" : "") + value));
             }
             removed.forEach(name -> edits
-                    .add(new PropertyEditRequest(PropertyEditRequest.Action.DELETE, document - 1, name, null)));
+                    .add(new PropertyEditRequest(PropertyEditRequest.Action.DELETE, number, name, null)));
             return edits;
         }
     }

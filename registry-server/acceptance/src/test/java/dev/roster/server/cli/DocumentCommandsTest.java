@@ -112,11 +112,32 @@ class DocumentCommandsTest extends CommandTest {
     }
 
     @Test
-    void setWarnsOfALaterDocument() {
-        admin().publish("orders", "yaml", "a: 1\n---\na: 3\n");
+    void setChangesTheValueThatWins() {
+        String profile = "---\nspring.config.activate.on-profile: dev\na: 5\n";
+        admin().publish("orders", "yaml", "a: 1\n---\na: 3\n" + profile);
 
-        assertThat(roster(0, "config set orders a=9")).contains("--document=2");
-        assertThat(roster(0, "config set orders a=9 --document=2")).doesNotContain("warning");
+        assertThat(roster(1, "config set orders a=9 --document=1")).contains("no effect", "document 2");
+        assertThat(roster(0, "config set orders a=9")).contains("--document=3").doesNotContain("--document=2");
+
+        assertThat(admin().content("orders")).isEqualTo("a: 1\n---\na: 9\n" + profile);
+    }
+
+    @Test
+    void setCorrectsASpellingInPlace() {
+        admin().publish("orders", "yaml", "options:\n  # why\n  use-ssl: true\n  z: 1\n");
+
+        roster(0, "config set orders options.useSSL=true --remove=options.use-ssl");
+        roster(0, "config set orders options.useSSL=true --remove=options.use-ssl");
+        roster(1, "config set orders options.a=1 --remove=options");
+
+        assertThat(admin().content("orders")).isEqualTo("options:\n  # why\n  useSSL: true\n  z: 1\n");
+    }
+
+    @Test
+    void setWritesANewItemLikeAnExistingOne() {
+        roster(0, "config set orders --create banner=\033[1mShop");
+
+        assertThat(admin().content("orders")).isEqualTo("banner: \"\\u001B[1mShop\"\n");
     }
 
     @Test

@@ -83,7 +83,7 @@ class PromotionRulesApiTest extends NamespaceTest {
 
         assertThat(admin().content("orders"))
                 .isEqualTo(
-                        "pool:\n  # Ours\n  idle: 1\n  # Twice the cores\n  size: 8\n# Nearest first\nhosts:\n  - a\nnew:\n  x: 1\n  z: 2\n");
+                        "pool:\n  # Twice the cores\n  size: 8\n  # Ours\n  idle: 1\n# Nearest first\nhosts:\n  - a\nnew:\n  x: 1\n  z: 2\n");
     }
 
     private void promote(User user, String selection) {

@@ -23,14 +23,23 @@ class UndoApiTest extends NamespaceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            yaml       | a: 1~# B~b: 1~l: [x, y]~z: 1~ | a: 2~l: [x]~# N~n: {m: 1}~z: 1~ | a: 2~l: [x]~# N~n: {m: 1}~z: 2~ | a: 1~l: [x, y]~z: 2~# B~b: 1~
-            properties | a=1~b=1~z=1~                  | a=2~# N~n=1~o=1~z=1~            | a=2~# N~n=1~o=1~z=2~            | a=1~z=2~b=1~
-            json       | {'a': 1, 'b': 1, 'z': 1}      | {'a': 2, 'n': 1, 'z': 1}        | {'a': 2, 'n': 1, 'z': 2}        | {'a': 1, 'z': 2, 'b': 1}
-            yaml       | a: 1~---~spring.config.activate.on-profile: p~a: 5~ | a: 1~     | a: 2~ | a: 2~---~spring:~  config:~    activate:~      on-profile: p~a: 5~
-            json       | {'z': 1, 'l': [], 'p': null, 'm': {'a.b.c': 1.10}, 'r': [{'x.y': []}]} | {'z': 1, 'l': ['x'], 'p': 'p', 'm': {}, 'r': []} | {'z': 2, 'l': ['x'], 'p': 'p', 'm': {}, 'r': []} | {'z': 2, 'l': [], 'p': null, 'r': [{'x.y': []}], 'm': {'a.b.c': 1.10}}
+            yaml       | a: 1~# B~b: 1~l: [x, y]~z: 1~ | a: 2~l: [x]~# N~n: {m: 1}~z: 1~ | a: 2~l: [x]~# N~n: {m: 1}~z: 2~ | a: 1~# B~b: 1~l: [x, y]~z: 2~
+            properties | a=1~b=1~z=1~                  | a=2~# N~n=1~o=1~z=1~            | a=2~# N~n=1~o=1~z=2~            | a=1~b=1~z=2~
+            json       | {'a': 1, 'b': 1, 'z': 1}      | {'a': 2, 'n': 1, 'z': 1}        | {'a': 2, 'n': 1, 'z': 2}        | {'a': 1, 'b': 1, 'z': 2}
+            yaml       | a: 1~---~spring.config.activate.on-profile: p~a: 5~ | a: 1~     | a: 2~ | a: 2~---~spring.config.activate.on-profile: p~a: 5~
+            json       | {'z': 1, 'l': [], 'p': null, 'm': {'a.b.c': 1.10}, 'r': [{'x.y': []}]} | {'z': 1, 'l': ['x'], 'p': 'p', 'm': {}, 'r': []} | {'z': 2, 'l': ['x'], 'p': 'p', 'm': {}, 'r': []} | {'z': 2, 'l': [], 'p': null, 'm': {'a.b.c': 1.10}, 'r': [{'x.y': []}]}
             json       | {'z': 1, 'n': 1, 'e': {}} | {'z': 1, 'n': '1', 'e': null} | {'z': 2, 'n': '1', 'e': null} | {'z': 2, 'n': 1, 'e': {}}
             yaml       | z: 1~l: []~v: 1.10~o: off~m: 0755~ | z: 1~l: [x]~v: 2~o: on~m: 1~ | z: 2~l: [x]~v: 2~o: on~m: 1~ | z: 2~l: []~v: 1.10~o: off~m: 0755~
             yaml       | d: &d~  t: 1~a:~  <<: *d~z: 1~ | d: &d~  t: 9~a:~  <<: *d~z: 1~ | d: &d~  t: 9~a:~  <<: *d~z: 2~ | d: &d~  t: 1~a:~  <<: *d~z: 2~
+            yaml       | t: 1~--- # mail~m: 1~--- # cache~c: 1~ | t: 1~--- # cache~c: 1~ | t: 1~--- # cache~c: 2~ | t: 1~--- # mail~m: 1~--- # cache~c: 2~
+            yaml       | t: 1~---~p: 1~ | t: 1~---~p: 1~size: 0~ | t: 1~---~m: 1~---~p: 1~size: 0~ | t: 1~---~m: 1~---~p: 1~
+            yaml       | r:~  in: a # why~  all: b~ | r:~  all: b~ | r:~    all: c~ | r:~    in: a # why~    all: c~
+            yaml       | o:~  useSSL: 1~z: 1~ | o:~  use-ssl: 1~z: 1~ | o:~  use-ssl: 1~z: 2~ | o:~  useSSL: 1~z: 2~
+            yaml       | w: &w 5~m: *w~z: 1~ | w: &w 9~m: *w~z: 1~ | w: &w 9~m: *w~z: 2~ | w: &w 5~m: *w~z: 2~
+            yaml       | r:~- u: a~- u: b~ | r:~- u: x~- u: b~ | r:~- u: x~- u: y~ | r:~- u: a~- u: y~
+            yaml       | a: 1~ | # note~a: 1~ | # note~a: 2~ | a: 2~
+            properties | b=ü~z=1~ | #b=ü~z=1~ | #b=ü~z=2~ | b=ü~z=2~
+            toml       | a = 1~b = 1~ | a = 2~b = 1~ | a = 2~b = 2~ | a = 1~b = 2~
             """)
     void aRevertKeepsLaterEdits(String format, String before, String after, String later, String expected) {
         admin().publish("orders", format, before.replace('~', '\n'));

@@ -142,7 +142,7 @@ public final class CopyGuard {
         Map<String, Setting> ours = settings(source);
         Rule rule = new Rule(secretsFor(target, ours.values()), Set.of());
         try {
-            return merge(source, present, rule);
+            return Optional.of(merge(source, present, rule));
         } catch (PropertyEditException e) {
             Map<String, Setting> theirs = settings(present);
             boolean keepsAll = hasSecretsOf(present.content(), source.content())
@@ -153,21 +153,13 @@ public final class CopyGuard {
         }
     }
 
-    /** A secret is encrypted for one spelling of its name. If the source has another, the target's text is edited. */
-    private static Optional<Copy> merge(Text source, Text target, Rule rule) {
+    private static Copy merge(Text source, Text target, Rule rule) {
         SettingsText ours = source.settings();
         SettingsText theirs = target.settings();
-        Map<Boolean, List<Slot>> differences = ours.differences(theirs).stream()
-                .collect(Collectors.partitioningBy(slot -> rule.keeps(ours.get(slot), theirs.get(slot))));
-        List<Slot> kept = differences.getOrDefault(true, List.of());
-        if (kept.isEmpty()) {
-            return Optional.of(new Copy(source, List.of()));
-        }
-        return ours.with(theirs, kept).map(content -> new Text(source.format(), content))
-                .filter(merged -> merged.settings().hasSecretsInPlace(ours, theirs))
-                .or(() -> theirs.with(ours, differences.getOrDefault(false, List.of()))
-                        .map(content -> new Text(target.format(), content)))
-                .map(merged -> new Copy(merged, kept.stream().map(slot -> theirs.nameOf(slot, ours)).toList()));
+        List<Slot> kept = ours.differences(theirs).stream().filter(slot -> rule.keeps(ours.get(slot), theirs.get(slot)))
+                .toList();
+        return new Copy(new Text(source.format(), ours.with(theirs, kept).content()),
+                kept.stream().map(slot -> theirs.nameOf(slot, ours)).toList());
     }
 
     /** An item may override another item's secret by a reference, or by a secret that the caller has selected. */

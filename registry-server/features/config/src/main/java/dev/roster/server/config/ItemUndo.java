@@ -1,6 +1,7 @@
 package dev.roster.server.config;
 
 import dev.roster.server.config.check.DocumentChecks;
+import dev.roster.server.config.edit.DocumentMerge;
 import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.PropertyEdits;
 import dev.roster.server.config.edit.SettingsText;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Works out the text of an undo or a rollback, which keeps stopped flags and current secrets.
@@ -194,14 +196,9 @@ public final class ItemUndo {
             if (!options.overwrites()) {
                 staying.addAll(logins);
             }
-            Predicate<Text> usable = valid.and(merged -> merged.settings().hasSecretsInPlace(old, now));
             Optional<Text> result = secrets.isEmpty()
                     ? Optional.of(earlier)
-                    : old.with(now, List.copyOf(staying)).map(content -> new Text(earlier.format, content))
-                            .filter(usable)
-                            .or(() -> now
-                                    .with(old, differences.stream().filter(slot -> !staying.contains(slot)).toList())
-                                    .map(content -> new Text(later.format, content)).filter(usable));
+                    : Optional.of(new Text(earlier.format, old.with(now, staying).content())).filter(valid);
             result.ifPresentOrElse(_ -> {
                 secrets.forEach(slot -> (now.differsBesideSecrets(old, slot) ? conflicts : kept)
                         .add(note(Reason.SECRET, slot, now, old)));
@@ -237,29 +234,33 @@ public final class ItemUndo {
     private Optional<String> mergeSettings(Text before, Text after, Text current, Predicate<String> overwrites,
             List<Note> secrets, List<Note> undecided) {
         try {
-            SettingsText old = before.settings();
-            SettingsText changed = after.settings();
-            SettingsText now = current.settings();
+            if (Stream.of(before, after, current).anyMatch(one -> !PropertyEdits.supports(one.format))
+                    && !options.restoreSecrets()
+                    && !SecretText.tokens(before.content).equals(SecretText.tokens(after.content))) {
+                return Optional.empty();
+            }
+            SettingsText old = SettingsText.ofAny(before.format, before.content);
+            SettingsText changed = SettingsText.ofAny(after.format, after.content);
+            SettingsText now = SettingsText.ofAny(current.format, current.content);
+            DocumentMerge merge = new DocumentMerge(changed, old, now);
             List<Slot> reverted = new ArrayList<>();
             List<Slot> staying = new ArrayList<>();
-            for (Slot slot : old.differences(changed)) {
-                if (now.agrees(old, slot)) {
-                    continue;
-                }
-                Note note = note(Reason.SECRET, slot, changed, old);
+            for (Slot slot : merge.changes()) {
+                Note note = note(Reason.SECRET, slot, changed, old.get(slot) == null ? now : old);
                 if (losesSecret(now, old, slot) && !options.restoreSecrets()) {
                     (now.differsBesideSecrets(old, slot) ? undecided : secrets).add(note);
                     staying.add(slot);
-                } else if (now.agrees(changed, slot) || overwrites.test(Objects.requireNonNull(note.name()))) {
+                } else if (!merge.isContested(slot) || overwrites.test(Objects.requireNonNull(note.name()))) {
                     reverted.add(slot);
                 }
             }
             List<Slot> logins = now.loginsOf(staying, reverted);
-            logins.forEach(slot -> undecided.add(note(Reason.SECRET, slot, changed, old)));
+            logins.forEach(
+                    slot -> undecided.add(note(Reason.SECRET, slot, changed, old.get(slot) == null ? now : old)));
             if (!options.overwrites()) {
                 reverted.removeAll(Set.copyOf(logins));
             }
-            return old.hasOrderOf(changed) ? now.with(old, reverted) : Optional.empty();
+            return merge.with(reverted, overwrites);
         } catch (PropertyEditException e) {
             return Optional.empty();
         }

@@ -44,7 +44,7 @@ final class PromotionRecords {
                 property.items().stream().map(ItemName::value).toList(), obstacle(property.obstacle()),
                 property.marks().stream().map(mark -> new PropertyMark(mark.item().namespace().value(),
                         mark.item().name().value(), mark.name())).toList(),
-                property.selectable());
+                property.selectable(), property.targetName());
     }
 
     private static PromotionDraft draft(Promoted.Draft draft) {

@@ -14,6 +14,7 @@ import dev.roster.server.config.table.PropertyTables;
 import dev.roster.server.config.table.PropertyTables.Query;
 import dev.roster.server.config.table.PropertyTables.Table;
 import dev.roster.server.config.table.PropertyTables.Work;
+import dev.roster.server.feed.ChangeFeed.Change;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
@@ -116,7 +117,7 @@ final class PropertyTableController {
         }
         String value = Objects.requireNonNullElse(edit.value(), "");
         PropertyTables.checkSize(field + ".value", value);
-        int document = Objects.requireNonNullElse(edit.document(), 0);
+        int document = Objects.requireNonNullElse(edit.document(), PropertyEdits.WINNING);
         return switch (edit.action()) {
             case SET -> text -> text.set(document, name, value);
             case ADD -> text -> text.add(document, name, value);

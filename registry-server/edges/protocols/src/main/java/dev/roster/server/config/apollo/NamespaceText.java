@@ -61,7 +61,7 @@ public record NamespaceText(ItemKey item, boolean isFile, DocumentFormat format,
         Entry old = entries().get(entry.key);
         String value = SecretText.replacing(old == null ? null : old.value, entry.value);
         if (format != DocumentFormat.PROPERTIES) {
-            return PropertyEdits.of(format, content).set(0, entry.key, value).content();
+            return PropertyEdits.of(format, content).set(PropertyEdits.WINNING, entry.key, value).content();
         }
         PropertiesText text = new PropertiesText();
         text.addComment(entry.comment);
@@ -76,7 +76,7 @@ public record NamespaceText(ItemKey item, boolean isFile, DocumentFormat format,
         }
         return format == DocumentFormat.PROPERTIES
                 ? replace(key, List.of(), true)
-                : PropertyEdits.of(format, content).delete(0, key).content();
+                : PropertyEdits.of(format, content).delete(PropertyEdits.WINNING, key).content();
     }
 
     /** Unlike {@link PropertyEdits}, takes keys literally: Apollo has neither relaxed binding nor lists. */

@@ -51,6 +51,11 @@ record NewValue(String text, boolean string, @Nullable Written written, Sequence
         return new NewValue(text, string, how, new LinkedHashMap<>());
     }
 
+    /** Returns this value in the given characters, unless they are null. */
+    NewValue withLiteral(@Nullable String literal) {
+        return literal == null ? this : as(new Written(literal, written == null ? List.of() : written.keys));
+    }
+
     @Nullable
     String literal() {
         return written == null ? null : written.literal;

@@ -3,6 +3,7 @@ package dev.roster.server.config.edit;
 import dev.roster.server.config.edit.PropertyNames.Element;
 import dev.roster.server.config.edit.SourceText.Edit;
 import dev.roster.server.config.edit.SourceText.Splice;
+import dev.roster.server.config.edit.SyntaxEditor.Put;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.SourceNode;
 import dev.roster.server.config.format.SourceNode.Entry;
@@ -11,9 +12,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Proposes edits of a document in the properties format. */
@@ -28,6 +32,8 @@ final class PropertiesEditor implements SyntaxEditor {
     private final SourceText source;
     private final List<Entry> entries;
     private final Map<String, Entry> byKey = new HashMap<>();
+    /** The entries at or below each name. */
+    private final Map<String, List<Entry>> below = new HashMap<>();
     private final boolean first;
 
     /**
@@ -38,28 +44,43 @@ final class PropertiesEditor implements SyntaxEditor {
         this.source = source;
         this.entries = root == null ? List.of() : root.entries();
         this.first = first;
-        entries.forEach(entry -> byKey.put(entry.key(), entry));
+        for (Entry entry : entries) {
+            byKey.put(entry.key(), entry);
+            PropertyNames.lineage(entry.key())
+                    .forEach(name -> below.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry));
+        }
     }
 
     @Override
-    public List<Edit> set(String name, NewValue value) {
+    public List<Edit> put(List<Put> puts) {
+        if (entries.isEmpty()) {
+            List<String> document = new ArrayList<>(first ? List.of() : List.of("", "#---"));
+            puts.forEach(put -> document.addAll(lines(put)));
+            return List.of(new Edit(source.append(document)));
+        }
+        return Edit.together(puts.stream().map(this::put).toList());
+    }
+
+    private List<Edit> put(Put put) {
+        String name = put.name();
+        NewValue value = put.values().size() == 1 ? put.values().get(name) : null;
         Entry entry = byKey.get(name);
-        if (entry != null) {
-            return List.of(source.with(write(entry, escape(value.text()))));
+        if (value != null && entry != null) {
+            return List.of(new Edit(write(entry, escape(value))));
         }
         Entry list = listOf(name);
-        if (list == null) {
-            return insert(name, List.of(line(name, value)), List.of());
+        if (value == null || list == null) {
+            return insert(put);
         }
         List<Splice> elements = elements(list);
         int index = PropertyNames.elements(name).getLast().index();
-        String text = escape(value.text()).replace(",", "\\,");
+        String text = escape(value).replace(",", "\\,");
         if (index < elements.size()) {
             Splice old = elements.get(index);
-            return List.of(source.with(new Splice(old.start(), old.end(), text)));
+            return List.of(new Edit(new Splice(old.start(), old.end(), text)));
         }
         String comma = elements.size() > 1 && source.text().startsWith(", ", elements.getFirst().end()) ? ", " : ",";
-        return List.of(source.with(new Splice(elements.getLast().end(), list.value().end(), comma + text)));
+        return List.of(new Edit(new Splice(elements.getLast().end(), list.value().end(), comma + text)));
     }
 
     private Splice write(Entry entry, String text) {
@@ -70,59 +91,30 @@ final class PropertiesEditor implements SyntaxEditor {
         return new Splice(old.start(), old.end(), bare ? "=" + text : text);
     }
 
-    @Override
-    public List<Edit> replace(String name, Map<String, NewValue> values) {
-        List<String> lines = values.entrySet().stream().map(value -> line(value.getKey(), value.getValue())).toList();
-        return insert(name, lines, below(name));
-    }
-
-    @Override
-    public List<Edit> setAll(Map<String, Map<String, NewValue>> units) {
-        if (entries.isEmpty()) {
-            return insert("", units.values().stream().flatMap(values -> values.entrySet().stream())
-                    .map(value -> line(value.getKey(), value.getValue())).toList(), List.of());
-        }
-        List<Splice> splices = new ArrayList<>();
-        units.forEach((name, values) -> {
-            NewValue single = values.size() == 1 ? values.get(name) : null;
-            List<Edit> edits = single == null ? replace(name, values) : set(name, single);
-            // Only the last way to remove lines leaves the rest of the text alone.
-            splices.addAll((single == null && !below(name).isEmpty() ? edits.getLast() : edits.getFirst()).splices());
-        });
-        return List.of(source.with(splices));
-    }
-
-    @Override
-    public List<Edit> deleteAll(Set<String> names) {
-        return source.without(entries.stream()
-                .filter(entry -> names.contains(entry.key())
-                        || PropertyNames.elements(entry.key()).stream()
-                                .anyMatch(element -> names.contains(element.list())))
-                .map(entry -> source.removeLines(entry.start(), entry.value().end())).toList());
-    }
-
-    /** Inserts lines in place of the first replaced entry, or else after the entry with the most similar name. */
-    private List<Edit> insert(String name, List<String> lines, List<Entry> replaced) {
-        if (entries.isEmpty()) {
-            List<String> document = new ArrayList<>(first ? List.of() : List.of("", "#---"));
-            document.addAll(lines);
-            return List.of(source.with(source.append(document)));
-        }
+    /** Inserts lines in place of a list or value of that name, before the neighbor, or after the most similar name. */
+    private List<Edit> insert(Put put) {
+        List<String> lines = lines(put);
+        String name = put.name();
+        boolean isList = below.containsKey(name + "[0]") || byKey.containsKey(name + LIST);
+        List<Entry> replaced = below.getOrDefault(name, List.of()).stream()
+                .filter(entry -> entry.key().equals(name) || (isList && entry.key().startsWith(name + "["))).toList();
         if (!replaced.isEmpty()) {
-            List<Splice> splices = new ArrayList<>(List.of(source.insertAbove(replaced.getFirst().start(), lines)));
-            replaced.forEach(entry -> splices.add(source.removeLines(entry.start(), entry.value().end())));
-            return source.without(splices);
+            return List.of(new Edit(Stream.concat(Stream.of(source.insertAbove(replaced.getFirst().start(), lines)),
+                    replaced.stream().map(entry -> source.removeLines(entry.start(), entry.value().end()))).toList()));
         }
-        Entry nearest = entries.getLast();
-        for (int length = 1; length < name.length(); length++) {
-            String parent = name.substring(0, length);
-            if (PropertyNames.isBelow(name, parent)) {
-                nearest = entries.reversed().stream().filter(entry -> PropertyNames.isAtOrBelow(entry.key(), parent))
-                        .findFirst().orElse(nearest);
-            }
-        }
-        return List.of(source.with(source.insertBelow(nearest.value().end(), lines)),
-                source.with(source.insertAbove(Comment.of(source, nearest, "#!", -1).top(), lines)));
+        Entry next = put.precedes() && put.neighbor() != null ? entryOf(put.neighbor()) : null;
+        Entry nearest = next != null
+                ? next
+                : PropertyNames.lineage(name).reversed().stream().map(below::get).filter(Objects::nonNull).findFirst()
+                        .orElse(entries).getLast();
+        Edit above = new Edit(source.insertAbove(Comment.of(source, nearest, "#!", -1).top(), lines));
+        return next != null
+                ? List.of(above)
+                : List.of(new Edit(source.insertBelow(nearest.value().end(), lines)), above);
+    }
+
+    private List<String> lines(Put put) {
+        return put.values().entrySet().stream().map(value -> line(value.getKey(), value.getValue())).toList();
     }
 
     /** Writes a line with the separator that the document uses. */
@@ -134,28 +126,34 @@ final class PropertiesEditor implements SyntaxEditor {
             separator = used.find() && used.group().length() <= 3 ? used.group() : separator;
         }
         String key = SPECIAL_IN_KEY.matcher(name.replace("\\", "\\\\")).replaceAll("\\\\$0");
-        return key + separator + escape(value.text());
+        return key + separator + escape(value);
     }
 
-    private static String escape(String text) {
-        return TextQuotes.quote(DocumentFormat.PROPERTIES, text);
+    private static String escape(NewValue value) {
+        return Objects.requireNonNullElseGet(value.literal(),
+                () -> TextQuotes.quote(DocumentFormat.PROPERTIES, value.text()));
     }
 
     @Override
-    @SuppressWarnings("MixedMutabilityReturnType")
-    public List<Edit> delete(String name, boolean single, @Nullable Element element) {
-        List<Entry> removed = below(name).stream().filter(entry -> !single || entry.key().equals(name)).toList();
-        Entry list = listOf(name);
-        if (removed.isEmpty() && list != null && element != null) {
+    public @Nullable String literal(String name) {
+        return Optional.ofNullable(byKey.get(name))
+                .map(entry -> source.text().substring(entry.value().start(), entry.value().end()))
+                .filter(text -> text.lines().count() == 1 && !text.endsWith("\\")).orElse(null);
+    }
+
+    @Override
+    public List<Edit> remove(Set<String> names, Set<String> emptied, @Nullable Element element) {
+        Entry list = element == null || emptied.contains(element.list()) ? null : listOf(element.name());
+        if (list != null && element != null) {
             List<Splice> elements = elements(list);
-            int index = PropertyNames.elements(name).getLast().index();
-            if (elements.size() > 1) {
-                return List.of(source.with(index == 0
-                        ? new Splice(elements.getFirst().start(), elements.get(1).start(), "")
-                        : new Splice(elements.get(index - 1).end(), elements.get(index).end(), "")));
-            }
-            removed = List.of(list);
+            int index = Math.min(element.index(), elements.size() - 1);
+            return List.of(new Edit(index == 0 && elements.size() > 1
+                    ? new Splice(elements.getFirst().start(), elements.get(1).start(), "")
+                    : new Splice(elements.get(Math.max(0, index - 1)).end(), elements.get(index).end(), "")));
         }
+        List<Entry> removed = entries.stream()
+                .filter(entry -> names.contains(entry.key()) || emptied.contains(entry.key().replace(LIST, "")))
+                .toList();
         List<Splice> lines = new ArrayList<>();
         for (Entry entry : entries) {
             String renumbered = element == null ? entry.key() : element.renumber(entry.key());
@@ -164,18 +162,12 @@ final class PropertiesEditor implements SyntaxEditor {
             }
         }
         // An empty line keeps a comment above apart from a document separator below.
-        List<Splice> emptied = new ArrayList<>(lines);
+        List<Splice> blanked = new ArrayList<>(lines);
         for (Entry entry : removed) {
             lines.add(source.removeLines(entry.start(), entry.value().end()));
-            emptied.add(new Splice(source.lineStart(entry.start()), entry.value().end(), ""));
+            blanked.add(new Splice(source.lineStart(entry.start()), entry.value().end(), ""));
         }
-        List<Edit> proposals = new ArrayList<>(source.without(lines));
-        proposals.add(source.with(emptied));
-        return proposals;
-    }
-
-    private List<Entry> below(String name) {
-        return entries.stream().filter(entry -> PropertyNames.isAtOrBelow(entry.key(), name)).toList();
+        return List.of(new Edit(lines), new Edit(blanked));
     }
 
     /** Returns the comma-separated list that a name is an element of. */
@@ -204,16 +196,13 @@ final class PropertiesEditor implements SyntaxEditor {
     }
 
     @Override
-    public boolean defines(String name) {
-        return true;
+    public @Nullable Comment comment(String name) {
+        Entry entry = entryOf(name);
+        return entry == null ? null : Comment.of(source, entry, "#!", -1);
     }
 
-    @Override
-    public @Nullable Comment comment(String name) {
-        Entry entry = byKey.get(name);
-        if (entry == null && name.endsWith("[0]")) {
-            entry = listOf(name);
-        }
-        return entry == null ? null : Comment.of(source, entry, "#!", -1);
+    /** Returns the entry that begins with a property. */
+    private @Nullable Entry entryOf(String name) {
+        return byKey.containsKey(name) || !name.endsWith("[0]") ? byKey.get(name) : listOf(name);
     }
 }

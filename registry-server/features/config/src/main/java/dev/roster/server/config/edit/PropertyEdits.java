@@ -4,9 +4,9 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.edit.PropertyEditException.Reason;
 import dev.roster.server.config.edit.PropertyNames.Element;
 import dev.roster.server.config.edit.SourceText.Edit;
+import dev.roster.server.config.edit.SyntaxEditor.Put;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
-import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.format.SourceNode;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringDocument;
@@ -14,6 +14,8 @@ import dev.roster.server.config.spring.SpringDocuments;
 import dev.roster.server.config.spring.SpringName;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +23,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * reads them. Secrets are values like any other: pass {@code {secret}…}, and publish the result as usual.
  */
 public final class PropertyEdits {
+
+    /** In place of a document's number: among those with the conditions of the first, the one in which a property wins. */
+    public static final int WINNING = Integer.MIN_VALUE;
 
     public static final int MAX_NAME_CHARACTERS = 1000;
     public static final int MAX_COMMENT_CHARACTERS = 4000;
@@ -50,20 +60,24 @@ public final class PropertyEdits {
     /** What a property costs at least, because aliases can make a short text expensive. */
     private static final int PROPERTY_COST = 16;
 
-    /** A copied list with more differences than this is rewritten as a whole. */
-    private static final int MAX_SINGLE_EDITS = 10;
-
     /** How Spring Boot reads a key without a value, an empty list and an empty mapping. */
-    private static final Set<String> EMPTY = Set.of("", "[]", "{}");
+    static final Set<String> EMPTY = Set.of("", "[]", "{}");
 
-    private final DocumentFormat format;
+    final DocumentFormat format;
     private final SourceText source;
     private final List<SpringDocument> documents;
     private final Map<Integer, SyntaxEditor> editors = new HashMap<>();
     private @Nullable List<SourceNode> roots;
     private long parsed;
 
-    private PropertyEdits(DocumentFormat format, String content, List<SpringDocument> documents, long parsed) {
+    /** The names by which earlier edits have set properties. */
+    private final Map<Assigned, String> assigned;
+
+    private record Assigned(int document, String name) {}
+
+    private PropertyEdits(DocumentFormat format, String content, List<SpringDocument> documents, long parsed,
+            Map<Assigned, String> assigned) {
+        this.assigned = assigned;
         this.format = format;
         this.source = new SourceText(content);
         this.documents = documents;
@@ -87,7 +101,7 @@ public final class PropertyEdits {
         if (loaded == null || !loaded.complete()) {
             throw new PropertyEditException(Reason.UNREADABLE, "");
         }
-        return new PropertyEdits(format, content, loaded.documents(), 0);
+        return new PropertyEdits(format, content, loaded.documents(), 0, Map.of());
     }
 
     public String content() {
@@ -105,23 +119,32 @@ public final class PropertyEdits {
     }
 
     /** Changes a property, which may be spelled differently (relaxed binding), or adds it. A secret stays one. */
-    public PropertyEdits set(int document, String name, String value) {
+    public PropertyEdits set(int number, String name, String value) {
+        int document = resolve(number, name);
         String written = spelling(document, name);
-        return set(document, written, NewValue.of(SecretText.replacing(values(document).get(written), value), false));
+        PropertyEdits result = set(document,
+                new Put(written, NewValue.of(SecretText.replacing(values(document).get(written), value), false)));
+        Map<Assigned, String> names = new HashMap<>(assigned);
+        names.put(new Assigned(document, written), name);
+        return new PropertyEdits(format, result.content(), result.documents, result.parsed, names);
     }
 
     /** Adds a property that the document does not have in any spelling. */
-    public PropertyEdits add(int document, String name, String value) {
+    public PropertyEdits add(int number, String name, String value) {
+        int document = resolve(number, name);
         String written = spelling(document, name);
         if (values(document).containsKey(written)) {
             throw new PropertyEditException(Reason.EXISTS, name, written.equals(name) ? List.of() : List.of(written));
         }
-        return set(document, written, NewValue.of(value, false));
+        return set(document, name, value);
     }
 
-    private PropertyEdits set(int document, String name, NewValue value) {
+    private PropertyEdits set(int document, Put put) {
+        String name = put.name();
+        String value = NewValue.of(name, put.values()).text();
         Map<String, String> wanted = values(document);
-        if (holds(document, name, value)) {
+        requireEffect(document, name);
+        if (value.equals(wanted.get(name))) {
             return this;
         }
         SyntaxEditor editor = editor(document, name);
@@ -133,8 +156,48 @@ public final class PropertyEdits {
                 throw new PropertyEditException(Reason.INHERITED, name);
             }
         }
-        wanted.put(name, value.text());
-        return verified(document, name, editor.set(name, value), List.of(wanted));
+        if (!wanted.containsKey(name) && has(wanted, name + "[0]")) {
+            // A comma-separated value takes the place of a list.
+            wanted.keySet().removeIf(other -> other.startsWith(name + "["));
+        }
+        wanted.put(name, value);
+        return verified(document, name, editor.put(List.of(put)), List.of(wanted));
+    }
+
+    /** Rejects a value that no application would get. */
+    private void requireEffect(int document, String name) {
+        Map<String, String> own = values(document);
+        for (Element element : PropertyNames.elements(name)) {
+            if (!EMPTY.contains(own.getOrDefault(element.list(), "")) && element.index() == 0) {
+                throw new PropertyEditException(Reason.OVERRIDDEN, name, List.of(element.list()));
+            }
+        }
+        // Conditions and imports belong to their document.
+        for (int later = document + 1; later < documents.size()
+                && !Setting.identity(name).startsWith("spring.config."); later++) {
+            if (conditions(document).entrySet().containsAll(conditions(later).entrySet()) && sets(later, name)) {
+                throw new PropertyEditException(Reason.OVERRIDDEN, name, List.of("document " + (later + 1)));
+            }
+        }
+    }
+
+    private Map<String, String> conditions(int document) {
+        return Setting.conditions(documents.get(document));
+    }
+
+    /** Returns whether a document has a property, or the list that it is in. */
+    private boolean sets(int document, String name) {
+        return Stream.concat(Stream.of(name), PropertyNames.elements(name).stream().map(Element::list))
+                .map(Setting::identity).anyMatch(Setting.of(documents.get(document))::containsKey);
+    }
+
+    private int resolve(int document, String name) {
+        return document != WINNING
+                ? document
+                : IntStream.range(0, documents.size())
+                        .filter(one -> conditions(one).equals(conditions(0))
+                                && (sets(one, name) || has(values(one), spelling(one, name))))
+                        .max().orElse(0);
     }
 
     private static void checkNew(String name, Map<String, String> values) {
@@ -156,20 +219,46 @@ public final class PropertyEdits {
 
     /**
      * Deletes a property. If there is none of this name, deletes the list or mapping of this name as a whole. Later
-     * elements of a list move up, since Spring Boot rejects gaps. Comment lines above the property stay.
+     * elements of a list move up, since Spring Boot rejects gaps. Comment lines above the property stay. A property that
+     * has just been set in another spelling gets that spelling instead.
      */
-    public PropertyEdits delete(int document, String name) {
+    public PropertyEdits delete(int number, String name) {
+        int document = resolve(number, name);
         String written = spelling(document, name);
-        Map<String, String> before = values(document);
-        if (!has(before, written)) {
+        String asked = assigned.getOrDefault(new Assigned(document, written), name);
+        if (!asked.equals(name)) {
+            return asked.equals(written) ? this : respell(document, written, asked);
+        }
+        if (!has(values(document), written)) {
             throw new PropertyEditException(Reason.MISSING, name);
         }
-        Map<String, String> wanted = new LinkedHashMap<>(before);
-        boolean single = wanted.remove(written) != null;
-        if (!single) {
-            wanted.keySet().removeIf(other -> PropertyNames.isBelow(other, written));
+        List<String> lost = assigned.keySet().stream().filter(one -> one.document == document).map(Assigned::name)
+                .filter(one -> PropertyNames.isBelow(one, written) && !values(document).containsKey(written)).toList();
+        if (!lost.isEmpty()) {
+            throw new PropertyEditException(Reason.SHARED, name, lost);
         }
-        Element gone = PropertyNames.elements(written).stream()
+        PropertyEdits result = remove(document, written);
+        // The value of an earlier document would take its place.
+        int earlier = result.resolve(number, name);
+        return number == WINNING && PropertyNames.elements(name).isEmpty() && earlier < document
+                && has(result.values(earlier), result.spelling(earlier, name)) ? result.delete(number, name) : result;
+    }
+
+    private PropertyEdits respell(int document, String old, String name) {
+        String comment = commentOf(document, old).orElse("");
+        NewValue value = NewValue.of(documents.get(document).property(old).value(), false);
+        PropertyEdits result = comment(document, old, "").set(document, new Put(name, Map.of(name, value), old, true))
+                .remove(document, old);
+        return result.commentOf(document, name).isPresent() ? result.comment(document, name, comment) : result;
+    }
+
+    private PropertyEdits remove(int document, String name) {
+        Map<String, String> before = values(document);
+        Map<String, String> wanted = new LinkedHashMap<>(before);
+        if (wanted.remove(name) == null) {
+            wanted.keySet().removeIf(other -> PropertyNames.isBelow(other, name));
+        }
+        Element gone = PropertyNames.elements(name).stream()
                 .filter(element -> has(before, element.at(0)) && !has(wanted, element.name())).findFirst().orElse(null);
         Map<String, String> renumbered = new LinkedHashMap<>();
         wanted.forEach((other, value) -> {
@@ -180,12 +269,15 @@ public final class PropertyEdits {
             renumbered.put(moved, value);
         });
         // A YAML mapping with the keys 0, 1 and 2 has the names of a list, but keeps them.
-        return verified(document, written, editor(document, name).delete(written, single, gone),
+        return verified(document, name,
+                editor(document, name).remove(Set.of(name), emptied(document, other -> !wanted.containsKey(other)),
+                        gone),
                 format == DocumentFormat.PROPERTIES ? List.of(renumbered) : List.of(renumbered, wanted));
     }
 
     /** Replaces the comment of a property; an empty one removes it. */
-    public PropertyEdits comment(int document, String name, String comment) {
+    public PropertyEdits comment(int number, String name, String comment) {
+        int document = resolve(number, name);
         if (comment.length() > MAX_COMMENT_CHARACTERS || !comment.codePoints()
                 .allMatch(c -> c == '\n' || c == '\r' || c == '\t' || c == '\u200d' || YamlWriter.isVisible(c))) {
             throw new InvalidArgumentException("comment", null,
@@ -202,96 +294,40 @@ public final class PropertyEdits {
         if (old == null) {
             throw new PropertyEditException(Reason.NO_COMMENT, name);
         }
-        return verified(document, written, List.of(old.replace(comment)), List.of(values(document)));
+        return verified(document, written, List.of(old.replace(comment, false)), List.of(values(document)));
     }
 
-    /**
-     * Gives a property the value that it has in another text, which may have another format. If the name is that of a
-     * list, the list is copied as a whole: elements that the other one lacks are deleted. Comments are not copied.
-     */
-    public PropertyEdits copy(int document, String name, PropertyEdits from, int fromDocument) {
-        String theirs = from.spelling(fromDocument, name);
-        String ours = spelling(document, name);
-        Map<String, NewValue> copied = new LinkedHashMap<>();
-        for (String other : from.unit(fromDocument, theirs)) {
-            copied.put(ours + other.substring(theirs.length()), from.newValue(fromDocument, other, this));
-        }
-        if (copied.isEmpty()) {
-            throw new PropertyEditException(Reason.MISSING, name);
-        }
-        Map<String, String> wanted = values(document);
-        List<String> old = unit(document, ours);
-        if (copied.keySet().equals(Set.of(ours)) && (old.isEmpty() || old.equals(List.of(ours)))) {
-            return set(document, ours, Objects.requireNonNull(copied.get(ours)));
-        }
-        List<String> changed = copied.entrySet().stream()
-                .filter(value -> !holds(document, value.getKey(), value.getValue())).map(Map.Entry::getKey)
-                .toList();
-        List<String> surplus = old.stream().filter(other -> !copied.containsKey(other)).toList();
-        old.forEach(wanted::remove);
-        copied.forEach((other, value) -> wanted.put(other, value.text()));
-        // Single edits keep the comments inside the list, but cannot change the shape of an element.
-        if (!old.isEmpty() && changed.size() + surplus.size() <= MAX_SINGLE_EDITS
-                && (surplus.isEmpty() || old.containsAll(changed))) {
-            try {
-                PropertyEdits result = this;
-                for (String other : changed) {
-                    result = result.set(document, other, Objects.requireNonNull(copied.get(other)));
-                }
-                for (String other : surplus.reversed()) {
-                    result = result.delete(document, other);
-                }
-                if (result.values(document).equals(wanted)) {
-                    return result;
-                }
-            } catch (PropertyEditException e) {
-                // An inherited list, for example, can still be replaced as a whole.
-                parsed += (long) (changed.size() + surplus.size()) * content().length();
-            }
-        }
-        return verified(document, ours, editor(document, name).replace(ours, copied), List.of(wanted));
-    }
-
-    /** Returns a value as it is written into another text. */
-    NewValue newValue(int document, String name, PropertyEdits target) {
+    /** Returns a value as it is written into a text of some format. */
+    NewValue newValue(int document, String name, DocumentFormat target) {
         Object value = Objects.requireNonNull(documents.get(document).values().get(name)).value();
         NewValue plain = NewValue.of(value.toString(), value instanceof String && format != DocumentFormat.PROPERTIES);
-        return format == target.format ? editor(document, name).asWritten(name, plain) : plain;
+        return format == target ? editor(document, name).asWritten(name, plain) : plain;
     }
 
-    /** Returns whether a property has a value already. Copied between JSON texts, its type counts too. */
-    boolean holds(int document, String name, NewValue value) {
-        return document < documents.size() && documents.get(document).properties().containsKey(name)
-                && documents.get(document).property(name).value().equals(value.text())
-                && (format != DocumentFormat.JSON || value.written() == null
-                        || Objects.equals(newValue(document, name, this).literal(), value.literal()));
-    }
-
-    boolean isInherited(int document, String name) {
-        return format == DocumentFormat.YAML && content().indexOf('*') >= 0
-                && editor(document, name).asWritten(name, NewValue.of("", false)).written() == null;
-    }
-
-    /** Returns whether a setting that Spring reads alike in another JSON text has other types there, as {@code []} and null do. */
-    public boolean differsInType(int document, Setting setting, PropertyEdits other, int otherDocument) {
-        return format == DocumentFormat.JSON && other.format == format
-                && setting.values().stream().map(DocumentProperty::path)
-                        .filter(other.documents.get(otherDocument).properties()::containsKey)
-                        .anyMatch(path -> !holds(document, path, other.newValue(otherDocument, path, this)));
-    }
-
-    /** Returns the names that are copied together: a value with its list elements, or else all of a mapping. */
-    private List<String> unit(int document, String name) {
-        Set<String> names = values(document).keySet();
-        List<String> own = names.stream().filter(other -> other.equals(name) || other.startsWith(name + "[")).toList();
-        return names.contains(name) ? own : names.stream().filter(other -> PropertyNames.isBelow(other, name)).toList();
+    /** Returns the names that have no property at or below them once some properties of a document are gone. */
+    Set<String> emptied(int document, Predicate<String> goes) {
+        Map<Boolean, Set<String>> names = values(document).keySet().stream().collect(Collectors.partitioningBy(goes,
+                Collectors.flatMapping(name -> PropertyNames.lineage(name).stream(),
+                        Collectors.toCollection(HashSet::new))));
+        Set<String> emptied = Objects.requireNonNull(names.get(true));
+        emptied.removeAll(Objects.requireNonNull(names.get(false)));
+        return emptied;
     }
 
     /** Returns the first proposal that changes one document to one of the wanted states, and nothing else. */
-    PropertyEdits verified(int document, String name, List<Edit> proposals,
-            List<Map<String, String>> wanted) {
+    private PropertyEdits verified(int document, String name, List<Edit> proposals, List<Map<String, String>> wanted) {
+        return verified(name, proposals,
+                result -> wanted.stream().anyMatch(state -> differences(document, name, state, result).isEmpty())
+                        ? Optional.empty()
+                        : Optional.of(explain(document, name, differences(document, name, wanted.getFirst(), result),
+                                result)));
+    }
+
+    /** Returns the first proposal that Spring Boot can load, and against which there is no objection. */
+    PropertyEdits verified(String name, List<Edit> proposals,
+            Function<PropertyEdits, Optional<PropertyEditException>> objections) {
         PropertyEditException rejection = null;
-        for (String proposal : proposals.stream().map(Edit::text).distinct().toList()) {
+        for (String proposal : proposals.stream().flatMap(source::results).distinct().toList()) {
             if (parsed > MAX_PARSED_CHARACTERS) {
                 throw new PropertyEditException(Reason.TOO_MANY, name);
             }
@@ -307,13 +343,12 @@ public final class PropertyEdits {
                 }
                 continue;
             }
-            PropertyEdits result = new PropertyEdits(format, proposal, loaded.documents(), parsed);
-            if (wanted.stream().anyMatch(state -> differences(document, name, state, result).isEmpty())) {
+            PropertyEdits result = new PropertyEdits(format, proposal, loaded.documents(), parsed, assigned);
+            Optional<PropertyEditException> objection = objections.apply(result);
+            if (objection.isEmpty()) {
                 return result;
             }
-            if (rejection == null) {
-                rejection = explain(document, name, differences(document, name, wanted.getFirst(), result), result);
-            }
+            rejection = Objects.requireNonNullElse(rejection, objection.get());
         }
         throw rejection == null ? new PropertyEditException(Reason.LAYOUT, name) : rejection;
     }
@@ -362,12 +397,16 @@ public final class PropertyEdits {
                 }
             });
             is.keySet().stream().filter(other -> !should.containsKey(other)).forEach(different::add);
+            Iterator<String> order = should.keySet().stream()
+                    .filter(other -> is.containsKey(other) && !other.equals(name)).iterator();
+            is.keySet().stream().filter(other -> should.containsKey(other) && !other.equals(name))
+                    .filter(other -> !other.equals(order.next())).forEach(different::add);
         }
         return List.copyOf(different);
     }
 
     /** Returns a modifiable copy of a document's values; empty for the document after the last. */
-    Map<String, String> values(int document) {
+    private Map<String, String> values(int document) {
         Map<String, String> values = new LinkedHashMap<>();
         if (document < documents.size()) {
             documents.get(document).properties().forEach((name, property) -> values.put(name, property.value()));
@@ -408,8 +447,9 @@ public final class PropertyEdits {
         }
     }
 
+    /** Returns the editor of a document. Any number after the last one starts a new document. */
     SyntaxEditor editor(int document, String name) {
-        checkDocument(document, name);
+        checkDocument(Math.min(document, format == DocumentFormat.JSON ? document : documents.size()), name);
         if (roots == null) {
             roots = SourceNode.documents(format, content());
         }

@@ -2,13 +2,18 @@ package dev.roster.server.config.edit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The structure of property names such as {@code servers[0].host}. */
 final class PropertyNames {
     private static final Pattern SEGMENT = Pattern.compile("\\[[^\\]]*+\\]|[^.\\[]++");
     private static final Pattern INDEX = Pattern.compile("\\[(0|[1-9][0-9]{0,8})\\]");
+
+    /** Documents are not nested any deeper. */
+    private static final int MAX_PARENTS = 100;
 
     private PropertyNames() {}
 
@@ -46,6 +51,17 @@ final class PropertyNames {
     /** Splits a name, or the end of one: {@code .a[0].b} gives {@code a}, {@code [0]} and {@code b}. */
     static List<String> segments(String name) {
         return SEGMENT.matcher(name).results().map(segment -> segment.group()).toList();
+    }
+
+    /** Returns the names of all parents, outermost first, and then the name itself. */
+    static List<String> lineage(String name) {
+        return Stream.concat(SEGMENT.matcher(name).results().limit(MAX_PARENTS).map(MatchResult::end)
+                .filter(end -> end < name.length()).map(end -> name.substring(0, end)), Stream.of(name)).toList();
+    }
+
+    /** Spring Boot reads {@code a.[b]} as {@code a[b]}, the only form that nested YAML has. */
+    static String withoutIdleDots(String name) {
+        return name.replace(".[", "[");
     }
 
     static String join(List<String> segments) {

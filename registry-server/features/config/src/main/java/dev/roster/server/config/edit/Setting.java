@@ -95,7 +95,20 @@ public record Setting(String name, List<DocumentProperty> values) {
         return values.stream().anyMatch(value -> SecretText.hasToken(value.value()));
     }
 
-    /** Returns whether both are absent or have the same values, after converting each value. */
+    /** Returns the number of its document. */
+    int document() {
+        return values.getFirst().document();
+    }
+
+    /** Returns the names of its values, in a form in which only spellings that Spring Boot tells apart differ. */
+    List<String> spellings() {
+        return values.stream().map(value -> PropertyNames.withoutIdleDots(value.path())).toList();
+    }
+
+    /**
+     * Returns whether both are absent or have the same values, after converting each value. The spelling counts, since
+     * Spring Boot passes the keys of a map on as they are written.
+     */
     public static boolean same(@Nullable Setting one, @Nullable Setting other, UnaryOperator<String> convert) {
         return (one == null || other == null)
                 ? (one == null && other == null)
@@ -104,7 +117,8 @@ public record Setting(String name, List<DocumentProperty> values) {
 
     private Map<String, String> comparable(UnaryOperator<String> convert) {
         Map<String, String> byName = new HashMap<>();
-        values.forEach(value -> byName.putIfAbsent(identity(value.path()), convert.apply(value.value())));
+        values.forEach(
+                value -> byName.putIfAbsent(PropertyNames.withoutIdleDots(value.path()), convert.apply(value.value())));
         return byName;
     }
 

@@ -1,12 +1,15 @@
 package dev.roster.server.config.edit;
 
+import dev.roster.server.config.edit.PropertyEditException.Reason;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentProperties;
+import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.secret.SecretText;
-import dev.roster.server.config.spring.SpringDocument;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,24 +18,33 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A text as settings that can be compared across versions. Documents are paired by their activation conditions. */
+/**
+ * A text as settings that can be compared across versions and environments. Documents with the same activation conditions
+ * count as one in which the last value wins, so it does not matter how a file is split. Not thread-safe.
+ */
 public final class SettingsText {
 
-    private final PropertyEdits text;
-    private final List<Document> documents = new ArrayList<>();
-    private final Map<Document, Integer> numbers = new HashMap<>();
+    final DocumentFormat format;
+    final String content;
+    final List<Document> documents;
+    private final @Nullable PropertyEdits text;
     private final Map<Slot, Setting> settings = new LinkedHashMap<>();
+    /** What would apply without the last of several documents that have a setting. */
+    private final Map<Slot, Setting> overridden = new HashMap<>();
+    private @Nullable KeyOrder order;
 
-    /** A document of a file, by its conditions and its place among those with the same ones. */
-    public record Document(Map<String, String> conditions, int ordinal) {}
+    /** @param settings by relaxed name, without the conditions */
+    record Document(int number, Map<String, String> conditions, Map<String, Setting> settings) {}
 
-    public record Slot(Document document, String identity) {
+    /** A property or list by its relaxed name, under some activation conditions. */
+    public record Slot(Map<String, String> conditions, String identity) {
 
-        private Slot parent() {
-            return new Slot(document, Setting.parent(identity));
+        public Slot parent() {
+            return new Slot(conditions, Setting.parent(identity));
         }
     }
 
@@ -41,34 +53,123 @@ public final class SettingsText {
         this(PropertyEdits.of(format, content));
     }
 
-    private SettingsText(PropertyEdits text) {
+    SettingsText(PropertyEdits text) {
+        this(text.format, text.content(), text, IntStream.range(0, text.documents().size()).mapToObj(number -> {
+            Map<String, Setting> settings = Setting.of(text.documents().get(number));
+            settings.values().removeIf(Setting::isCondition);
+            return new Document(number, Setting.conditions(text.documents().get(number)), settings);
+        }).toList());
+    }
+
+    private SettingsText(DocumentFormat format, String content, @Nullable PropertyEdits text,
+            List<Document> documents) {
+        this.format = format;
+        this.content = content;
         this.text = text;
-        Map<Map<String, String>, Integer> counts = new HashMap<>();
-        for (SpringDocument read : text.documents()) {
-            Map<String, String> conditions = Setting.conditions(read);
-            Document document = new Document(conditions, counts.merge(conditions, 1, Integer::sum));
-            numbers.put(document, documents.size());
-            documents.add(document);
-            Setting.of(read).forEach((identity, setting) -> settings.put(new Slot(document, identity), setting));
+        this.documents = documents;
+        documents.forEach(document -> document.settings
+                .forEach((identity, setting) -> {
+                    Slot slot = new Slot(document.conditions, identity);
+                    Optional.ofNullable(settings.put(slot, setting))
+                            .ifPresent(earlier -> overridden.put(slot, earlier));
+                }));
+    }
+
+    /**
+     * Reads a text of any format. The settings of TOML cannot be edited; XML and plain text have none.
+     *
+     * @throws PropertyEditException if it is invalid or has too many properties
+     */
+    public static SettingsText ofAny(DocumentFormat format, String content) {
+        if (PropertyEdits.supports(format)) {
+            return new SettingsText(format, content);
         }
+        DocumentProperties read = format.check(content).isEmpty() ? DocumentProperties.read(format, content) : null;
+        if (read == null || !read.complete()) {
+            throw new PropertyEditException(Reason.UNREADABLE, "");
+        }
+        return new SettingsText(format, content, null,
+                List.of(new Document(0, Map.of(), Setting.group(read.properties()))));
+    }
+
+    /** Returns the settings that have some conditions, as if they had others. Only a profile can be a new condition. */
+    public SettingsText under(Map<String, String> own, Map<String, String> others) {
+        return new SettingsText(format, content, text, documents.stream().filter(one -> one.conditions.equals(own))
+                .map(one -> new Document(one.number, others, one.settings)).toList());
+    }
+
+    public String content() {
+        return content;
+    }
+
+    public Set<Slot> slots() {
+        return Collections.unmodifiableSet(settings.keySet());
     }
 
     public @Nullable Setting get(Slot slot) {
         return settings.get(slot);
     }
 
-    /** Returns the name of a setting that this text or another has, with the conditions of its document. */
-    public String nameOf(Slot slot, SettingsText other) {
-        Collection<String> conditions = slot.document().conditions().values();
-        return Objects.requireNonNullElse(get(slot), other.get(slot)).name()
-                + (conditions.isEmpty() ? "" : " (" + SecretText.mask(String.join(", ", conditions)) + ")");
+    /** Returns whether a setting here overrides, in a later document, the one that another text has. */
+    boolean overrides(SettingsText other, Slot slot) {
+        return other.get(slot) != null && Setting.same(overridden.get(slot), other.get(slot), UnaryOperator.identity());
     }
 
+    /** Returns how many keys of properties repeat an earlier one of their document. No such text can be published. */
+    int duplicates() {
+        return format.duplicateKeys(content, false).size();
+    }
+
+    /** Returns the settings that several documents with the same conditions have. */
+    Set<Slot> repeated() {
+        return overridden.keySet();
+    }
+
+    /** Returns a modifiable set of the lines, without indentation. */
+    Set<String> lines() {
+        return content.lines().map(String::strip).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    PropertyEdits edits() {
+        if (text == null) {
+            throw new PropertyEditException(Reason.UNREADABLE, "");
+        }
+        return text;
+    }
+
+    KeyOrder order() {
+        if (order == null) {
+            order = new KeyOrder(settings, repeated());
+        }
+        return order;
+    }
+
+    /** Returns the name of a setting that this text or another has, with the conditions of its document. */
+    public String nameOf(Slot slot, SettingsText other) {
+        return withConditions(Objects.requireNonNullElse(get(slot), other.get(slot)).name(), slot.conditions);
+    }
+
+    static String withConditions(String name, Map<String, String> conditions) {
+        return name
+                + (conditions.isEmpty() ? "" : " (" + SecretText.mask(String.join(", ", conditions.values())) + ")");
+    }
+
+    /** Returns whether both lack a setting, or have it with the same values, spelling and inner order. */
     public boolean agrees(SettingsText other, Slot slot) {
         Setting own = get(slot);
-        return Setting.same(own, other.get(slot), UnaryOperator.identity()) && (own == null || !text.differsInType(
-                Objects.requireNonNull(numbers.get(slot.document)), own, other.text,
-                Objects.requireNonNull(other.numbers.get(slot.document))));
+        Setting theirs = other.get(slot);
+        if (own == null || theirs == null) {
+            return own == null && theirs == null;
+        }
+        return own.spellings().equals(theirs.spellings()) && IntStream.range(0, own.values().size())
+                .allMatch(i -> agrees(own.values().get(i), other, theirs.values().get(i)));
+    }
+
+    /** Between JSON texts the type counts too: Spring reads {@code []} and null alike, but other programs do not. */
+    boolean agrees(DocumentProperty own, SettingsText other, DocumentProperty theirs) {
+        return own.value().equals(theirs.value()) && (format != DocumentFormat.JSON || other.format != format
+                || Objects.equals(edits().newValue(0, own.path(), format).literal(),
+                        other.edits().newValue(0, theirs.path(), format).literal()));
     }
 
     public boolean hasSecret(Slot slot) {
@@ -110,18 +211,6 @@ public final class SettingsText {
         return values;
     }
 
-    /** Returns whether each secret has the name, letter for letter, for which it was encrypted in one of two texts. */
-    public boolean hasSecretsInPlace(SettingsText one, SettingsText other) {
-        return Stream.concat(one.placedSecrets(), other.placedSecrets()).collect(Collectors.toSet())
-                .containsAll(placedSecrets().toList());
-    }
-
-    private Stream<List<String>> placedSecrets() {
-        return settings.values().stream().flatMap(setting -> setting.values().stream())
-                .filter(one -> SecretText.hasToken(one.value()))
-                .map(one -> List.of(one.path().toString(), one.value()));
-    }
-
     public List<Slot> secrets() {
         return settings.keySet().stream().filter(this::hasSecret).toList();
     }
@@ -135,72 +224,24 @@ public final class SettingsText {
                 .toList();
     }
 
-    /** Returns the settings that differ from another text's, without activation conditions. */
+    /** Returns the settings that differ from another text's. */
     public List<Slot> differences(SettingsText other) {
-        return Stream.concat(settings.entrySet().stream(), other.settings.entrySet().stream())
-                .filter(one -> !one.getValue().isCondition()).map(Map.Entry::getKey).distinct()
-                .filter(slot -> !agrees(other, slot)).toList();
-    }
-
-    /** Returns whether the documents that both texts have override each other in the same order. */
-    public boolean hasOrderOf(SettingsText other) {
-        return documents.stream().filter(other.numbers::containsKey).toList()
-                .equals(other.documents.stream().filter(numbers::containsKey).toList());
-    }
-
-    /** Returns this text with some settings as another has them; empty if that would change anything else. */
-    public Optional<String> with(SettingsText source, List<Slot> slots) {
-        BulkEdits edits = new BulkEdits(_ -> {});
-        Map<Document, List<Slot>> byDocument = slots.stream().collect(Collectors.groupingBy(Slot::document));
-        Map<Document, List<Slot>> own = settings.keySet().stream().collect(Collectors.groupingBy(Slot::document));
-        PropertyEdits result = text;
-        // Backwards, because a document without properties gives up its number.
-        for (Document document : documents.reversed()) {
-            if (byDocument.containsKey(document)) {
-                result = edit(edits, result, document, source, byDocument.get(document),
-                        own.getOrDefault(document, List.of()));
-            }
-        }
-        for (Document document : source.documents) {
-            if (byDocument.containsKey(document) && !numbers.containsKey(document)) {
-                Stream<Slot> conditions = source.settings.entrySet().stream()
-                        .filter(one -> one.getKey().document.equals(document) && one.getValue().isCondition())
-                        .map(Map.Entry::getKey);
-                result = edits.copy(result, result.documents().size(),
-                        source.sources(Stream.concat(conditions, byDocument.get(document).stream()).toList()));
-            }
-        }
-        SettingsText made = new SettingsText(result);
-        Set<Slot> taken = Set.copyOf(slots);
-        boolean asMeant = slots.stream().allMatch(slot -> made.agrees(source, slot))
-                && taken.containsAll(made.differences(this))
-                && made.hasOrderOf(source);
-        return asMeant ? Optional.of(result.content()) : Optional.empty();
-    }
-
-    private PropertyEdits edit(BulkEdits edits, PropertyEdits edited, Document document, SettingsText source,
-            List<Slot> slots,
-            List<Slot> all) {
-        int number = Objects.requireNonNull(numbers.get(document));
-        List<BulkEdits.Source> copied = source.sources(slots);
-        List<Setting> present = all.stream().map(settings::get).filter(Objects::nonNull).toList();
-        List<Setting> gone = slots.stream().filter(slot -> source.get(slot) == null).map(settings::get)
-                .filter(Objects::nonNull).toList();
-        boolean empties = gone.size() == present.stream().filter(setting -> !setting.isCondition()).count();
-        if (empties && !source.numbers.containsKey(document)) {
-            gone = present;
-        }
-        PropertyEdits bare = edits.uncomment(edited, number, gone);
-        // A new value may take the place of a mapping, but the document must last until it is there.
-        return empties
-                ? edits.delete(edits.copy(bare, number, copied), number, gone)
-                : edits.copy(edits.delete(bare, number, gone), number, copied);
-    }
-
-    private List<BulkEdits.Source> sources(List<Slot> slots) {
-        return slots.stream().filter(settings::containsKey)
-                .map(slot -> new BulkEdits.Source(Objects.requireNonNull(get(slot)),
-                        text, Objects.requireNonNull(numbers.get(slot.document))))
+        return Stream.concat(slots().stream(), other.slots().stream()).distinct().filter(slot -> !agrees(other, slot))
                 .toList();
+    }
+
+    /**
+     * Returns this text with some settings as another has them, or without them if it has none.
+     *
+     * @throws PropertyEditException if that would change anything else
+     */
+    public SettingsText with(SettingsText source, Collection<Slot> slots) {
+        return new SettingsEditor(this, source, slots.stream().collect(Collectors.toMap(slot -> slot, _ -> source)),
+                Set.of(), null).edit(null);
+    }
+
+    /** Like {@link #with}, from a source that has nothing. */
+    public SettingsText without(Collection<Slot> slots) {
+        return with(new SettingsText(format, "", null, List.of()), slots);
     }
 }

@@ -3,6 +3,8 @@ package dev.roster.server.config.edit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A text, addressed by lines. Lines end with LF, CR LF or CR. A byte order mark is not part of the first line. */
 record SourceText(String text) {
@@ -10,11 +12,19 @@ record SourceText(String text) {
     /** Replaces the characters from {@code start} up to {@code end}. */
     record Splice(int start, int end, String replacement) {}
 
-    /** A proposed change of a text. Edits at different places can be combined. */
-    record Edit(SourceText source, List<Splice> splices) {
+    /** A proposed change of a text. */
+    record Edit(List<Splice> splices) {
 
-        String text() {
-            return source.apply(splices);
+        Edit(Splice... splices) {
+            this(List.of(splices));
+        }
+
+        /** Combines edits at different places: all first alternatives, then all second ones, and so on. */
+        static List<Edit> together(List<List<Edit>> edits) {
+            return IntStream.range(0, edits.stream().mapToInt(List::size).max().orElse(0))
+                    .mapToObj(choice -> new Edit(edits.stream()
+                            .flatMap(one -> one.get(Math.min(choice, one.size() - 1)).splices.stream()).toList()))
+                    .toList();
         }
     }
 
@@ -120,14 +130,6 @@ record SourceText(String text) {
         return new Splice(lineStart(from), nextLine(to), "");
     }
 
-    Edit with(Splice... splices) {
-        return with(List.of(splices));
-    }
-
-    Edit with(List<Splice> splices) {
-        return new Edit(this, splices);
-    }
-
     /** Applies splices; those at one offset in their order. Removals may overlap. */
     private String apply(List<Splice> splices) {
         List<Splice> sorted = new ArrayList<>(splices);
@@ -141,13 +143,12 @@ record SourceText(String text) {
         return result.append(text, at, text.length()).toString();
     }
 
-    /** Applies removals. If the last line goes and had no line end, the first proposal has none either. */
-    List<Edit> without(List<Splice> splices) {
-        SourceText result = new SourceText(apply(splices));
+    /** Returns the texts that an edit may give. If this one lacks the final line end, so does the first. */
+    Stream<String> results(Edit edit) {
+        SourceText result = new SourceText(apply(edit.splices));
         int last = result.previousLine(result.text.length());
         return lacksFinalNewline() && !result.lacksFinalNewline() && last >= 0
-                ? List.of(with(new Splice(0, text.length(), result.text.substring(0, result.lineEnd(last)))),
-                        with(splices))
-                : List.of(with(splices));
+                ? Stream.of(result.text.substring(0, result.lineEnd(last)), result.text)
+                : Stream.of(result.text);
     }
 }

@@ -8,46 +8,54 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes edits of one document in one syntax. Each method returns alternatives, the preferred one first. A
- * proposal may be wrong: {@link PropertyEdits} verifies it.
+ * Proposes edits of one document in one syntax. Each edit has alternatives, the preferred one first. A proposal may be
+ * wrong: {@link PropertyEdits} verifies it.
  */
 interface SyntaxEditor {
 
-    /** Changes or adds one property. */
-    List<Edit> set(String name, NewValue value);
+    /**
+     * A property or a whole list to write.
+     *
+     * @param values the values at or below the name, by their full names
+     * @param neighbor the property beside which it goes if it is new; null for the end of its parent
+     * @param precedes whether it goes before that property
+     */
+    record Put(String name, Map<String, NewValue> values, @Nullable String neighbor, boolean precedes) {
+
+        Put(String name, NewValue value) {
+            this(name, Map.of(name, value), null, false);
+        }
+    }
+
+    /** Changes or adds properties and lists. */
+    List<Edit> put(List<Put> puts);
 
     /**
-     * Replaces a property and everything below it.
+     * Removes properties, lists and mappings.
      *
-     * @param values by their full names
+     * @param emptied the names that have no property at or below them afterwards
+     * @param element the list element that disappears, if later ones have to move up
      */
-    List<Edit> replace(String name, Map<String, NewValue> values);
+    List<Edit> remove(Set<String> names, Set<String> emptied, @Nullable Element element);
 
-    /**
-     * Removes a property, or everything below a name.
-     *
-     * @param single whether only the value at this name goes
-     * @param element the list element that disappears with it, if any
-     */
-    List<Edit> delete(String name, boolean single, @Nullable Element element);
-
-    /**
-     * Changes or adds many properties and lists at once.
-     *
-     * @param units for each name, the values at or below it by their full names
-     */
-    List<Edit> setAll(Map<String, Map<String, NewValue>> units);
-
-    /** Removes many properties and whole lists at once. */
-    List<Edit> deleteAll(Set<String> names);
-
-    /** Adds to the value of a property how it is written here. */
+    /** Adds to the value of a property its type and keys here. */
     default NewValue asWritten(String name, NewValue value) {
         return value;
     }
 
+    /** Returns the characters of a value or list that is written on one line, which may be an alias. */
+    @Nullable
+    String literal(String name);
+
     /** Returns whether a property is written at its own place, and not reached through an alias. */
-    boolean defines(String name);
+    default boolean defines(String name) {
+        return true;
+    }
+
+    /** Returns whether a mapping around a property has a merge key. */
+    default boolean mayInherit(String name) {
+        return false;
+    }
 
     /** Returns the comment of a property, or null if it cannot have one. */
     @Nullable

@@ -3,17 +3,18 @@ package dev.roster.server.config.edit;
 import dev.roster.server.config.edit.PropertyNames.Element;
 import dev.roster.server.config.edit.SourceText.Edit;
 import dev.roster.server.config.edit.SourceText.Splice;
+import dev.roster.server.config.edit.SyntaxEditor.Put;
 import dev.roster.server.config.format.SourceNode;
 import dev.roster.server.config.format.SourceNode.Entry;
 import dev.roster.server.config.format.SourceNode.Style;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class YamlEditor implements SyntaxEditor {
     /** What means the same in block and flow style. */
     private static final Pattern LITERAL = Pattern.compile("[\\w.+~-]+");
+
+    private static final String MERGE = "<<";
 
     private final SourceText source;
     private final @Nullable SourceNode root;
@@ -49,11 +52,13 @@ final class YamlEditor implements SyntaxEditor {
         this.source = source;
         this.root = root;
         this.first = first;
-        int step = root == null || root.isFlow()
-                ? 2
-                : root.entries().stream().filter(entry -> entry.value().style() == Style.BLOCK_MAPPING)
-                        .map(entry -> column(entry.value().entries().getFirst()) - column(entry)).findFirst().orElse(2);
-        this.writer = new YamlWriter(json, " ".repeat(Math.max(1, step)));
+        List<Entry> top = root == null ? List.of() : root.entries();
+        String step = json && !top.isEmpty() && source.startsLine(top.getFirst().start())
+                ? source.indentation(top.getFirst().start())
+                : " ".repeat(top.stream().filter(entry -> entry.value().style() == Style.BLOCK_MAPPING)
+                        .map(entry -> Math.max(1, column(entry.value().entries().getFirst()) - column(entry)))
+                        .findFirst().orElse(2));
+        this.writer = new YamlWriter(json, step);
         if (root != null) {
             index(root, "", List.of());
         }
@@ -95,7 +100,9 @@ final class YamlEditor implements SyntaxEditor {
     }
 
     private @Nullable Place find(String name) {
-        return along(name).reversed().stream().filter(place -> place.name().equals(name)).findFirst().orElse(null);
+        return leaves.containsKey(name)
+                ? leaves.get(name)
+                : along(name).reversed().stream().filter(place -> place.name().equals(name)).findFirst().orElse(null);
     }
 
     @Override
@@ -123,33 +130,39 @@ final class YamlEditor implements SyntaxEditor {
     }
 
     @Override
-    public List<Edit> set(String name, NewValue value) {
-        Place place = leaves.get(name);
-        return place == null ? insert(name, value) : overwrite(place, value);
+    public @Nullable String literal(String name) {
+        SourceNode node = Optional.ofNullable(find(name)).map(Place::value).orElse(null);
+        return node == null || node.isBlock() || node.style() == Style.BLOCK_SCALAR || node.start() < node.valueStart()
+                || isEmpty(node) || source.text().substring(node.start(), node.end()).lines().count() > 1
+                        ? null
+                        : source.text().substring(node.start(), node.end());
     }
 
     @Override
-    public List<Edit> replace(String name, Map<String, NewValue> values) {
-        Place place = find(name);
-        return place == null ? insert(name, NewValue.of(name, values)) : overwrite(place, NewValue.of(name, values));
+    public boolean mayInherit(String name) {
+        return along(name).stream().flatMap(place -> place.value().entries().stream())
+                .anyMatch(entry -> entry.key().equals(MERGE));
     }
 
     @Override
-    public List<Edit> setAll(Map<String, Map<String, NewValue>> units) {
-        List<Splice> splices = new ArrayList<>();
-        // Where a mapping and its parent end in the same line, the inner entries must come first.
-        Map<String, Insertion> insertions = new TreeMap<>(Comparator.reverseOrder());
-        units.forEach((name, values) -> {
-            Place place = leaves.containsKey(name) ? leaves.get(name) : find(name);
-            if (place == null) {
-                Insertion one = insertion(name, NewValue.of(name, values));
-                insertions.merge(one.parent == null ? "" : one.parent.name(), one, Insertion::plus);
+    public List<Edit> put(List<Put> puts) {
+        List<List<Edit>> edits = new ArrayList<>();
+        Map<Gap, Insertion> insertions = new LinkedHashMap<>();
+        for (Put put : puts) {
+            NewValue value = NewValue.of(put.name(), put.values());
+            Place place = find(put.name());
+            if (place != null && (place.value().entries().isEmpty() || place.value().isList() || !value.isScalar())) {
+                edits.add(overwrite(place, value));
             } else {
-                splices.addAll(overwrite(place, NewValue.of(name, values)).getFirst().splices());
+                Insertion one = insertion(put, value);
+                insertions.merge(new Gap(one.parent == null ? -1 : one.parent.entry().indicatorEnd(),
+                        one.next == null ? -1 : one.next.start()), one, Insertion::plus);
             }
-        });
-        insertions.values().forEach(one -> splices.addAll(insert(one).getFirst().splices()));
-        return List.of(source.with(splices));
+        }
+        // Where a mapping and its parent end in the same line, the inner entries must come first.
+        insertions.entrySet().stream().sorted(Comparator.comparingInt(one -> -one.getKey().parent))
+                .forEach(one -> edits.add(insert(one.getValue())));
+        return Edit.together(edits);
     }
 
     @SuppressWarnings("MixedMutabilityReturnType")
@@ -165,9 +178,9 @@ final class YamlEditor implements SyntaxEditor {
         String text = value.isScalar() ? writer.scalar(value, old.style(), inFlow) : writer.flow(value);
         List<Edit> proposals = new ArrayList<>();
         if (old.style() == Style.BLOCK_SCALAR) {
-            proposals.addAll(blockScalar(place, value.text()));
+            proposals.addAll(value.literal() == null ? blockScalar(place, value.text()) : List.of());
         } else if (!old.isBlock() && old.valueStart() < old.end()) {
-            proposals.add(source.with(new Splice(old.valueStart(), old.end(), text)));
+            proposals.add(new Edit(new Splice(old.valueStart(), old.end(), text)));
         }
         proposals.add(write(place, anchorOf(old) + " " + text, List.of()));
         return proposals;
@@ -191,7 +204,7 @@ final class YamlEditor implements SyntaxEditor {
         below.forEach(line -> lines.append(source.newline(from)).append(line));
         int lineEnd = source.lineEnd(headEnd);
         int end = old.isBlock() ? source.lineEnd(old.end()) : Math.max(lineEnd, old.end());
-        return source.with(new Splice(from, headEnd, head), new Splice(lineEnd, end, lines.toString()));
+        return new Edit(new Splice(from, headEnd, head), new Splice(lineEnd, end, lines.toString()));
     }
 
     private int headerEnd(SourceNode blockScalar) {
@@ -219,68 +232,81 @@ final class YamlEditor implements SyntaxEditor {
         return List.of(write(place, before + style + chomping, lines));
     }
 
+    /** Identifies a place for new entries by two offsets. */
+    private record Gap(int parent, int next) {}
+
     /**
      * New entries of a mapping or list, in two spellings.
      *
      * @param parent null for the document itself
+     * @param next the entry that they precede; null for the end
      */
-    private record Insertion(@Nullable Place parent, NewValue nested, NewValue dotted) {
+    private record Insertion(@Nullable Place parent, @Nullable Entry next, NewValue preferred, NewValue other) {
 
-        Insertion plus(Insertion other) {
-            nested.addAll(other.nested);
-            dotted.addAll(other.dotted);
+        Insertion plus(Insertion more) {
+            preferred.addAll(more.preferred);
+            other.addAll(more.other);
             return this;
         }
     }
 
-    private List<Edit> insert(String name, NewValue value) {
-        return insert(insertion(name, value));
-    }
-
-    /** Finds the innermost mapping or list that can take a property. */
-    private Insertion insertion(String name, NewValue value) {
+    /** Finds the innermost mapping or list that can take a property, and that has its neighbor. */
+    private Insertion insertion(Put put, NewValue value) {
+        String name = put.name();
+        int neighbor = Optional.ofNullable(put.neighbor()).stream().flatMap(other -> along(other).stream())
+                .max(Comparator.comparingInt(place -> place.name().length())).map(place -> place.entry().start())
+                .orElse(-1);
         // If the name already has children, its value needs a dotted key further out.
         int needed = defines(name) ? 2 : 1;
         // Programs other than Spring read JSON too, so its keys stay as they are written.
         boolean exact = writer.json() && needed == 1 && value.writtenKeys(name, 0, name.length()) != null;
         Place parent = along(name).reversed().stream()
                 .filter(place -> PropertyNames.segments(name.substring(place.name().length())).size() >= needed)
-                .filter(place -> !exact || value.writtenKeys(name, place.name().length(), name.length()) != null)
+                .filter(place -> exact
+                        ? value.writtenKeys(name, place.name().length(), name.length()) != null
+                        : neighbor < 0 || (place.entry().start() <= neighbor && neighbor < place.value().end()))
                 .filter(place -> place.value().isMapping() || place.value().isList() || isEmpty(place.value())
                         || place.value().style() == Style.ALIAS)
                 .max(Comparator.comparingInt(place -> place.name().length())).orElse(null);
+        SourceNode node = parent == null ? root : parent.value();
+        List<Entry> entries = node == null ? List.of() : node.entries();
+        Entry next = put.precedes() && neighbor >= 0
+                ? entries.stream().filter(entry -> entry.value().end() > neighbor).findFirst().orElse(null)
+                : null;
         int from = parent == null ? 0 : parent.name().length();
-        if (exact) {
-            List<String> written = value.keys(name, from, name.length());
-            return new Insertion(parent, value.below(written), value.below(written));
-        }
         List<String> keys = PropertyNames.segments(name.substring(from));
         int list = keys.contains("[0]") ? Math.max(1, keys.indexOf("[0]")) : keys.size();
-        return new Insertion(parent, value.below(keys),
-                value.below(keys.subList(list, keys.size())).below(List.of(PropertyNames.join(keys.subList(0, list)))));
+        NewValue dotted = value.below(keys.subList(list, keys.size()))
+                .below(List.of(PropertyNames.join(keys.subList(0, list))));
+        NewValue nested = value.below(value.keys(name, from, name.length()));
+        return value.writtenKeys(name, from, name.length()) == null
+                && entries.stream().anyMatch(entry -> entry.key().contains("."))
+                        ? new Insertion(parent, next, dotted, nested)
+                        : new Insertion(parent, next, nested, dotted);
     }
 
     private List<Edit> insert(Insertion insertion) {
-        NewValue nested = insertion.nested;
-        NewValue dotted = insertion.dotted;
         Place parent = insertion.parent;
-        if (root == null) {
-            List<String> lines = writer.block(nested, false, "");
-            Edit alone = source.with(source.append(lines));
-            lines.addFirst("---");
-            Edit separated = source.with(source.append(lines));
-            return first ? List.of(alone, separated) : List.of(separated);
-        }
         SourceNode node = parent == null ? root : parent.value();
-        if (parent != null && node.entries().isEmpty()) {
-            return node.style() == Style.ALIAS ? extend(parent, nested, dotted) : overwrite(parent, nested);
+        List<Edit> proposals = new ArrayList<>();
+        for (NewValue value : node != null && node.isList()
+                ? List.of(insertion.preferred)
+                : List.of(insertion.preferred, insertion.other)) {
+            if (node == null) {
+                List<String> lines = writer.block(value, false, "");
+                if (first) {
+                    proposals.add(new Edit(source.append(lines)));
+                }
+                lines.addFirst("---");
+                proposals.add(new Edit(source.append(lines)));
+            } else if (parent != null && node.entries().isEmpty()) {
+                proposals.addAll(
+                        node.style() == Style.ALIAS ? List.of(extend(parent, value)) : overwrite(parent, value));
+            } else {
+                proposals.addAll(
+                        insertion.next == null ? append(node, value) : List.of(prepend(node, insertion.next, value)));
+            }
         }
-        if (node.isList()) {
-            return append(node, nested);
-        }
-        boolean usesDots = node.entries().stream().anyMatch(entry -> entry.key().contains("."));
-        List<Edit> proposals = new ArrayList<>(append(node, usesDots ? dotted : nested));
-        proposals.addAll(append(node, usesDots ? nested : dotted));
         return proposals;
     }
 
@@ -289,67 +315,69 @@ final class YamlEditor implements SyntaxEditor {
     }
 
     /** Turns an alias of a mapping into a merge, so that one entry can differ. */
-    private List<Edit> extend(Place alias, NewValue nested, NewValue dotted) {
-        String merge = "<<: " + source.text().substring(alias.value().start(), alias.value().end());
+    private Edit extend(Place alias, NewValue value) {
+        String merge = MERGE + ": " + source.text().substring(alias.value().start(), alias.value().end());
         String indentation = " ".repeat(column(alias.entry())) + writer.step();
-        List<Edit> proposals = new ArrayList<>();
-        for (NewValue value : List.of(nested, dotted)) {
-            List<String> lines = writer.block(value, false, indentation);
-            lines.addFirst(indentation + merge);
-            proposals.add(alias.inFlow()
-                    ? write(alias, " {" + merge + ", " + writer.flowEntries(value, false) + "}", List.of())
-                    : write(alias, "", lines));
+        List<String> lines = writer.block(value, false, indentation);
+        lines.addFirst(indentation + merge);
+        return alias.inFlow()
+                ? write(alias, " {" + merge + ", " + writer.flowEntries(value, false) + "}", List.of())
+                : write(alias, "", lines);
+    }
+
+    private Edit prepend(SourceNode node, Entry next, NewValue value) {
+        if (node.isFlow() && !source.startsLine(next.start())) {
+            return new Edit(new Splice(next.start(), next.start(), writer.flowEntries(value, node.isList()) + ", "));
         }
-        return proposals;
+        return new Edit(source.insertAbove(Comment.of(source, next, "#", -1).top(), lines(node, next, value, ",")));
     }
 
     private List<Edit> append(SourceNode node, NewValue value) {
-        if (node.isFlow()) {
-            return List.of(appendInFlow(node, writer.flowEntries(value, node.isList())));
-        }
-        Entry last = node.entries().getLast();
-        List<String> lines = writer.block(value, node.isList(), " ".repeat(column(last)));
-        // A line end after a block scalar at the very end of the text would become part of its value.
-        return List.of(source.with(source.insertBelow(node.end(), lines)),
-                source.with(source.insertAbove(Comment.of(source, last, "#", -1).top(), lines)));
-    }
-
-    private Edit appendInFlow(SourceNode node, String entry) {
         if (node.entries().isEmpty()) {
-            return source.with(new Splice(node.valueStart() + 1, node.valueStart() + 1, entry));
+            return List.of(new Edit(new Splice(node.valueStart() + 1, node.valueStart() + 1,
+                    writer.flowEntries(value, node.isList()))));
         }
         Entry last = node.entries().getLast();
+        if (node.isBlock()) {
+            // A line end after a block scalar at the very end of the text would become part of its value.
+            return List.of(new Edit(source.insertBelow(node.end(), lines(node, last, value, ""))),
+                    prepend(node, last, value));
+        }
         int end = last.value().end();
         int comma = YamlRemoval.commaAfter(source, last);
         if (!source.startsLine(last.start()) || !source.endsLine(comma < 0 ? end : comma + 1)) {
-            return source.with(new Splice(end, end, ", " + entry));
+            return List.of(new Edit(new Splice(end, end, ", " + writer.flowEntries(value, node.isList()))));
         }
-        String line = source.indentation(last.start()) + entry;
-        return comma < 0
-                ? source.with(new Splice(end, end, ","), source.insertBelow(end, List.of(line)))
-                : source.with(source.insertBelow(comma, List.of(line + ",")));
+        return List.of(comma < 0
+                ? new Edit(new Splice(end, end, ","), source.insertBelow(end, lines(node, last, value, "")))
+                : new Edit(source.insertBelow(comma, lines(node, last, value, ","))));
+    }
+
+    /** Writes entries as lines that are indented like a sibling. */
+    private List<String> lines(SourceNode node, Entry sibling, NewValue value, String comma) {
+        if (node.isBlock()) {
+            return writer.block(value, node.isList(), " ".repeat(column(sibling)));
+        }
+        List<String> lines = writer.flowLines(value, node.isList(), source.indentation(sibling.start()));
+        lines.add(lines.removeLast() + comma);
+        return lines;
     }
 
     @Override
-    public List<Edit> delete(String name, boolean single, @Nullable Element element) {
-        return remove((child, entry) -> single
-                ? child.equals(name) && entry.value().entries().isEmpty()
-                : PropertyNames.isAtOrBelow(child, name));
-    }
-
-    @Override
-    public List<Edit> deleteAll(Set<String> names) {
-        return remove((child, entry) -> names.contains(child)
-                && (entry.value().entries().isEmpty() || entry.value().isList()));
-    }
-
-    private List<Edit> remove(BiPredicate<String, Entry> goes) {
-        return root == null ? List.of() : source.without(new YamlRemoval(source, goes).from(root));
+    public List<Edit> remove(Set<String> names, Set<String> emptied, @Nullable Element element) {
+        return List.of(new Edit(root == null
+                ? List.of()
+                : new YamlRemoval(source, (name, entry) -> entry.key().equals(MERGE)
+                        ? emptied.contains(name.substring(0, Math.max(0, name.length() - MERGE.length() - 1)))
+                        : entry.value().entries().isEmpty()
+                                ? names.contains(name) || emptied.contains(name)
+                                : names.contains(name) && emptied.contains(name))
+                        .from(root)));
     }
 
     @Override
     public @Nullable Comment comment(String name) {
-        Place place = writer.json() ? null : leaves.containsKey(name) ? leaves.get(name) : find(name);
+        Place place = writer.json() ? null : find(name);
         if (place == null || !source.follows(place.entry().start(), " \t-")) {
             return null;
         }
@@ -361,8 +389,6 @@ final class YamlEditor implements SyntaxEditor {
         if (place.inFlow() && source.text().startsWith(",", next)) {
             next = source.skipBlanks(next + 1);
         }
-        return source.endsLine(next)
-                ? Comment.of(source, place.entry(), "#", source.text().startsWith("#", next) ? next : -1)
-                : null;
+        return source.endsLine(next) ? Comment.of(source, place.entry(), "#", next) : null;
     }
 }

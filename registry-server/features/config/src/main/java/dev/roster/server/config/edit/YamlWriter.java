@@ -93,6 +93,26 @@ record YamlWriter(boolean json, String step) {
                 .collect(Collectors.joining(", "));
     }
 
+    /** Writes the children of a value as lines within braces or brackets, each but the last with its comma. */
+    List<String> flowLines(NewValue value, boolean list, String indentation) {
+        List<String> lines = new ArrayList<>();
+        value.children().forEach((key, child) -> {
+            if (!lines.isEmpty()) {
+                lines.add(lines.removeLast() + ",");
+            }
+            String head = indentation + (list ? "" : key(key) + ": ");
+            if (child.isScalar()
+                    || (child.isList() && child.children().values().stream().allMatch(NewValue::isScalar))) {
+                lines.add(head + flow(child));
+            } else {
+                lines.add(head + (child.isList() ? "[" : "{"));
+                lines.addAll(flowLines(child, child.isList(), indentation + step));
+                lines.add(indentation + (child.isList() ? "]" : "}"));
+            }
+        });
+        return lines;
+    }
+
     /** Writes the children of a value as indented lines. */
     List<String> block(NewValue value, boolean list, String indentation) {
         List<String> lines = new ArrayList<>();

@@ -62,7 +62,7 @@ public final class PropertyTables {
      * Unpublished work on an item.
      *
      * @param format null for that of the base version
-     * @param content null for that of the base version
+     * @param content null for that of the base version; with a content, the item need not exist
      */
     public record Work(@Nullable DocumentFormat format, @Nullable String content,
             List<UnaryOperator<PropertyEdits>> edits) {
@@ -103,15 +103,15 @@ public final class PropertyTables {
      * @throws dev.roster.server.config.edit.PropertyEditException if the text cannot be read, or an edit is rejected
      */
     public Table read(Caller caller, ItemKey item, Query query, Work work) {
-        Release release = query.version() == null
-                ? releases.getRelease(caller, item)
-                : releases.getVersion(caller, item, query.version());
         long current = releases.findRelease(caller, item).map(one -> one.entry().version()).orElse(0L);
-        DocumentFormat stored = release.entry().format();
+        Release release = query.version() != null
+                ? releases.getVersion(caller, item, query.version())
+                : current == 0 && work.content() != null ? null : releases.getRelease(caller, item);
+        DocumentFormat stored = release == null ? DocumentFormat.YAML : release.entry().format();
         DocumentFormat format = Objects.requireNonNullElse(work.format(), stored);
-        String content = Objects.requireNonNullElse(work.content(), release.content());
-        PropertyEdits base = PropertyEdits.of(stored, release.content());
-        PropertyEdits edited = format == stored && content.equals(release.content())
+        PropertyEdits base = PropertyEdits.of(stored, release == null ? "" : release.content());
+        String content = Objects.requireNonNullElse(work.content(), base.content());
+        PropertyEdits edited = format == stored && content.equals(base.content())
                 ? base
                 : PropertyEdits.of(format, Publication.withoutMark(content));
         for (UnaryOperator<PropertyEdits> edit : work.edits()) {
@@ -127,7 +127,7 @@ public final class PropertyTables {
         int offset = query.offset() < matching.size()
                 ? query.offset()
                 : Math.max(0, matching.size() - 1) / query.limit() * query.limit();
-        return new Table(release.entry().version(), current, format,
+        return new Table(release == null ? 0 : release.entry().version(), current, format,
                 edited.documents().stream().map(PropertyRow::condition).toList(), present.size(), matching.size(),
                 offset,
                 matching.stream().skip(offset).limit(query.limit()).toList(), changes.size(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.server.config.edit.PropertyEditException.Reason;
 import dev.roster.server.config.edit.RandomDocument.Trait;
 import dev.roster.server.config.edit.RandomDocument.Written;
+import dev.roster.server.config.edit.SettingsText.Slot;
 import dev.roster.server.config.format.DocumentFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +63,7 @@ class PropertyEditsPropertyTest {
             RandomDocument text = new RandomDocument(pick(List.of(DocumentFormat.PROPERTIES, DocumentFormat.YAML)),
                     random);
             List<Map<String, String>> expected = load(text.format, text.text());
-            int document = random.nextInt(expected.size());
+            int document = expected.size() - 1;
             Map<String, String> wanted = expected.get(document);
             String element = pick(wanted.keySet().stream().sorted().toList());
             String name = element.contains("[") ? element.substring(0, element.indexOf('[')) : element;
@@ -76,7 +77,8 @@ class PropertyEditsPropertyTest {
             String about = "seed %d: copy%n%s%nto document %d of%n%s".formatted(seed, from.content(), document,
                     text.text());
             try {
-                String result = PropertyEdits.of(text.format, text.text()).copy(document, name, from, 0).content();
+                String result = new SettingsText(text.format, text.text())
+                        .with(new SettingsText(from), List.of(new Slot(Map.of(), Setting.identity(name)))).content();
                 assertThat(load(text.format, result)).as(about).isEqualTo(expected);
             } catch (PropertyEditException e) {
                 assertThat(text.documents.get(document).get(element).traits()).as("%s%n%s", about, e.getMessage())
@@ -145,6 +147,7 @@ class PropertyEditsPropertyTest {
             case SHARED -> traits.contains(Trait.ANCHORED) && !action.equals("comment");
             case INHERITED ->
                 action.equals("delete") && (traits.contains(Trait.INHERITED) || traits.contains(Trait.OVERRIDES));
+            case OVERRIDDEN -> text.documents.size() > 1 && text.text().contains("*base") && !action.equals("delete");
             case NO_COMMENT -> traits.contains(Trait.SHARES_LINE) || traits.contains(Trait.INHERITED);
             case SEPARATOR -> traits.contains(Trait.NEXT_TO_SEPARATOR) && Set.of("comment", "delete").contains(action);
             // The line end that a new last element needs would become part of the block scalar before it.

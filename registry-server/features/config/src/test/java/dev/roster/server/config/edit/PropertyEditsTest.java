@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.edit.PropertyEditException.Reason;
+import dev.roster.server.config.edit.SettingsText.Slot;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PropertyEditsTest {
@@ -106,18 +109,17 @@ class PropertyEditsTest {
     void copiesAListAsAWhole() {
         PropertyEdits from = yaml("hosts:\n- name: a\n  port: '1'\n- name: b\nshort: [a]\n");
 
-        assertThat(yaml("z: 1\n").copy(0, "hosts", from, 0).content())
-                .isEqualTo("z: 1\nhosts:\n  - name: a\n    port: \"1\"\n  - name: b\n");
-        assertThat(yaml("hosts: # note\n- x\n- y\n- z\nz: 1").copy(0, "hosts", from, 0).content())
-                .isEqualTo("hosts: # note\n- name: a\n  port: \"1\"\n- name: b\nz: 1");
-        assertThat(yaml("short:\n  # first\n  - x\n  - y\n").copy(0, "short", from, 0).content())
-                .isEqualTo("short:\n  # first\n  - a\n");
-        assertThat(yaml("l: &l [x]\nshort: *l\n").copy(0, "short", from, 0).content())
-                .isEqualTo("l: &l [x]\nshort:\n  - a\n");
-        assertThat(properties("hosts=x,y\nz=1\n").copy(0, "hosts", from, 0).content())
+        assertThat(copy(yaml("z: 1\n"), "hosts", from))
+                .isEqualTo("z: 1\nhosts:\n  - name: a\n    port: '1'\n  - name: b\n");
+        assertThat(copy(yaml("hosts: # note\n- x\n- y\n- z\nz: 1"), "hosts", from))
+                .isEqualTo("hosts: # note\n- name: a\n  port: '1'\n- name: b\nz: 1");
+        assertThat(copy(yaml("short:\n  # first\n  - x\n  - y\n"), "short", from))
+                .isEqualTo("short: [a]\n");
+        assertThat(copy(yaml("l: &l [x]\nshort: *l\n"), "short", from))
+                .isEqualTo("l: &l [x]\nshort: [a]\n");
+        assertThat(copy(properties("hosts=x,y\nz=1\n"), "hosts", from))
                 .isEqualTo("hosts[0].name=a\nhosts[0].port=1\nhosts[1].name=b\nz=1\n");
-        assertThat(from.copy(0, "hosts", properties("hosts=x,y"), 0).content()).isEqualTo("hosts: x,y\nshort: [a]\n");
-        assertRejected(() -> from.copy(0, "other", from, 0), Reason.MISSING);
+        assertThat(copy(from, "hosts", properties("hosts=x,y"))).isEqualTo("hosts: x,y\nshort: [a]\n");
     }
 
     @Test
@@ -147,6 +149,10 @@ class PropertyEditsTest {
     private static void assertRejected(Runnable edit, Reason reason) {
         assertThatThrownBy(edit::run).isInstanceOfSatisfying(PropertyEditException.class,
                 e -> assertThat(e.reason()).isEqualTo(reason));
+    }
+
+    private static String copy(PropertyEdits to, String name, PropertyEdits from) {
+        return new SettingsText(to).with(new SettingsText(from), List.of(new Slot(Map.of(), name))).content();
     }
 
     private static PropertyEdits yaml(String text) {

@@ -44,9 +44,10 @@ public record Differences(long revision, List<Property> properties, int same, Li
      * @param to its value in the target, null likewise
      * @param items the target's items that promoting it changes
      * @param selectable whether the caller can promote it by name, which the obstacle {@code SECRET} may allow
+     * @param targetName how the target spells it, if otherwise
      */
     public record Property(String name, @Nullable Origin from, @Nullable Origin to, List<ItemName> items,
-            @Nullable Obstacle obstacle, List<Mark> marks, boolean selectable) {}
+            @Nullable Obstacle obstacle, List<Mark> marks, boolean selectable, @Nullable String targetName) {}
 
     /**
      * An item that differs.

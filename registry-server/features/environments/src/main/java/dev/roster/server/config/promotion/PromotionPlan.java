@@ -13,6 +13,8 @@ import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.Setting;
+import dev.roster.server.config.edit.SettingsText;
+import dev.roster.server.config.edit.SettingsText.Slot;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import dev.roster.server.config.promotion.Differences.Property;
@@ -24,6 +26,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,8 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -235,7 +237,7 @@ final class PromotionPlan {
             Optional<Release> before = space.stored(route.target(item));
             String old = before.map(Release::content).orElse(null);
             List<Change> changes = new ArrayList<>(kept.getOrDefault(item, List.of()));
-            changes.addAll(changed(flat(before), flat(after)));
+            changes.addAll(changed(before, after));
             drafts.add(new Promoted.Draft(item, before.map(release -> release.entry().version()).orElse(null),
                     after.or(() -> before).orElseThrow().entry().format(), old == null ? null : SecretText.mask(old),
                     after.map(next -> CipherMask.maskAfter(Objects.toString(old, ""), next.content())).orElse(null),
@@ -245,32 +247,18 @@ final class PromotionPlan {
         return drafts;
     }
 
-    private static List<Change> changed(Map<String, Setting> before, Map<String, Setting> after) {
-        Set<String> names = new TreeSet<>(before.keySet());
-        names.addAll(after.keySet());
-        List<Change> changes = new ArrayList<>();
-        for (String name : names) {
-            Setting old = before.get(name);
-            Setting next = after.get(name);
-            if (!Setting.same(old, next, UnaryOperator.identity())) {
-                changes.add(new Change(Objects.requireNonNullElse(next, old).name(), old == null ? null : old.text(),
-                        next == null ? null : next.text(), null));
-            }
+    private static List<Change> changed(Optional<Release> before, Optional<Release> after) {
+        try {
+            SettingsText old = Workspace.settings(before.orElse(null));
+            SettingsText next = Workspace.settings(after.orElse(null));
+            Function<@Nullable Setting, @Nullable String> text = setting -> setting == null ? null : setting.text();
+            return next.differences(old).stream().sorted(Comparator.comparing(Slot::identity))
+                    .map(slot -> new Change(Objects.requireNonNullElse(next.get(slot), old.get(slot)).name(),
+                            text.apply(old.get(slot)), text.apply(next.get(slot)), null))
+                    .toList();
+        } catch (PropertyEditException e) {
+            // The preview still has both texts.
+            return List.of();
         }
-        return changes;
-    }
-
-    /** Returns the settings of all documents, keyed by name and activation conditions. */
-    private Map<String, Setting> flat(Optional<Release> release) {
-        Map<String, Setting> all = new HashMap<>();
-        for (Map<String, Setting> document : release.flatMap(space::settings).orElse(List.of())) {
-            String conditions = new TreeSet<>(ItemPromotion.conditions(document)).toString();
-            document.forEach((name, setting) -> {
-                if (!setting.isCondition()) {
-                    all.put(name + " " + conditions, setting);
-                }
-            });
-        }
-        return all;
     }
 }

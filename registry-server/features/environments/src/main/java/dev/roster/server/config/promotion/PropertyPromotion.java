@@ -4,22 +4,21 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.CopyGuard;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
-import dev.roster.server.config.edit.BulkEdits.Source;
 import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.PropertyEdits;
 import dev.roster.server.config.edit.Setting;
+import dev.roster.server.config.edit.SettingsText;
+import dev.roster.server.config.edit.SettingsText.Slot;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.promotion.Differences.Mark;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import dev.roster.server.config.promotion.Differences.Property;
 import dev.roster.server.config.secret.SecretText;
-import dev.roster.server.config.spring.SpringDocument;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,10 +26,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares an application's properties on both sides, and drafts those that are selected. Not thread-safe. */
@@ -46,21 +43,14 @@ final class PropertyPromotion {
     private final Resolved target;
     private final Marks marks;
     private final CopyGuard.Rule guard;
-    /** For each of the target's items, the names that its active documents set. */
-    private final Map<ItemName, Set<String>> setBy = new LinkedHashMap<>();
-    /** The activation conditions that hold in the target; documents are renumbered by edits, but keep these. */
-    private final Set<Map<String, String>> active = new HashSet<>(Set.of(Map.of()));
-    private final Map<ItemName, PropertyEdits> sources = new HashMap<>();
-    private final Map<ItemName, PropertyEdits> edited = new HashMap<>();
+    private final Map<ItemName, SettingsText> sources = new HashMap<>();
+    private final Map<ItemName, SettingsText> edited = new HashMap<>();
+
     /** The formats of the items that are created. */
     private final Map<ItemName, DocumentFormat> formats = new HashMap<>();
 
-    private final IdentityHashMap<SpringDocument, Map<String, Setting>> settings = new IdentityHashMap<>();
-
-    /** The copies for each existing document, which are made together. */
-    private final Map<Place, List<Source>> pending = new LinkedHashMap<>();
-
-    private record Place(ItemName item, int document) {}
+    /** Copies that are made together: from some conditions in a source's item to some in a target's. */
+    private record Transfer(ItemName origin, Map<String, String> from, ItemName item, Map<String, String> to) {}
 
     /** Reads both sides, the target with the drafts made so far. */
     PropertyPromotion(Workspace space, Route.Application application) {
@@ -74,15 +64,6 @@ final class PropertyPromotion {
                 source.settings().values());
         source.releases().values().forEach(space.secrets::learn);
         order.forEach(item -> space.stored(space.route.target(item)).ifPresent(space.secrets::learn));
-        target.releases().forEach((item, release) -> {
-            List<SpringDocument> documents = space.configs.documentsOf(release).documents();
-            for (int i = 0; i < documents.size(); i++) {
-                if (target.isActive(item, i)) {
-                    active.add(Setting.conditions(documents.get(i)));
-                    setBy.computeIfAbsent(item, _ -> new HashSet<>()).addAll(Setting.of(documents.get(i)).keySet());
-                }
-            }
-        });
     }
 
     boolean isComplete() {
@@ -108,13 +89,14 @@ final class PropertyPromotion {
             return Optional.empty();
         }
         List<ItemName> items = from == null
-                ? order.stream().filter(item -> setBy.getOrDefault(item, Set.of()).contains(identity)).toList()
+                ? order.stream().filter(item -> !target.conditions(item, identity).isEmpty()).toList()
                 : List.of(destination(from, to));
         List<Mark> covering = marks.covering(from, to);
         Obstacle obstacle = covering.isEmpty() ? obstacle(from, items) : Obstacle.ENVIRONMENT_SPECIFIC;
         return Optional.of(new Property(Objects.requireNonNullElse(from, to).name(),
                 from == null ? null : source.origin(from), to == null ? null : target.origin(to), items,
-                obstacle == null && guard.keeps(from, to) ? Obstacle.SECRET : obstacle, covering, obstacle == null));
+                obstacle == null && guard.keeps(from, to) ? Obstacle.SECRET : obstacle, covering, obstacle == null,
+                from == null || to == null || from.name().equals(to.name()) ? null : to.name()));
     }
 
     private @Nullable Obstacle obstacle(@Nullable Setting from, List<ItemName> items) {
@@ -144,21 +126,30 @@ final class PropertyPromotion {
      */
     Set<String> draft(List<Property> selected) {
         Set<String> copied = new HashSet<>();
-        // Removals come first: a new value may take the place of a mapping.
-        Map<ItemName, List<String>> removed = new HashMap<>();
-        selected.stream().filter(property -> property.from() == null).forEach(property -> property.items()
-                .forEach(item -> removed.computeIfAbsent(item, _ -> new ArrayList<>())
-                        .add(Setting.identity(property.name()))));
-        removed.forEach(this::remove);
+        Map<ItemName, Set<Slot>> removed = new HashMap<>();
+        Map<Transfer, List<Slot>> transfers = new LinkedHashMap<>();
         for (Property property : selected) {
-            Setting from = source.settings().get(Setting.identity(property.name()));
-            if (from != null) {
-                copy(from, property.items().getFirst());
+            String identity = Setting.identity(property.name());
+            Setting from = source.settings().get(identity);
+            if (from == null) {
+                property.items().forEach(item -> target.conditions(item, identity).forEach(conditions -> removed
+                        .computeIfAbsent(item, _ -> new HashSet<>()).add(new Slot(conditions, identity))));
+            } else {
+                Transfer transfer = transfer(source.origin(from).item(), property.items().getFirst(), identity);
+                transfers.computeIfAbsent(transfer, _ -> new ArrayList<>()).add(new Slot(transfer.to, identity));
                 from.values().stream().map(DocumentProperty::value).filter(SecretText::hasToken).forEach(copied::add);
             }
         }
-        pending.forEach((place, copies) -> edited.put(place.item,
-                space.edits().copy(textOf(place.item), place.document, copies)));
+        // Removals come first: a new value may take the place of a mapping.
+        removed.forEach((item, slots) -> edited.put(item, space.edit(textOf(item), text -> text.without(slots))));
+        transfers.forEach((transfer, slots) -> {
+            Release release = sourceItem(transfer.origin);
+            SettingsText from = sources.computeIfAbsent(transfer.origin,
+                    _ -> new SettingsText(release.entry().format(), release.content()));
+            formats.putIfAbsent(transfer.item, release.entry().format());
+            edited.put(transfer.item, space.edit(textOf(transfer.item),
+                    text -> text.with(from.under(transfer.from, transfer.to), slots)));
+        });
         edited.forEach((item, text) -> space.put(item, formatOf(item), text.content()));
         verify(selected.stream().map(property -> Setting.identity(property.name())).collect(Collectors.toSet()));
         return copied;
@@ -169,53 +160,18 @@ final class PropertyPromotion {
         return sources.keySet().stream().map(this::sourceItem).toList();
     }
 
-    private void remove(ItemName item, List<String> identities) {
-        PropertyEdits text = textOf(item);
-        for (int i = text.documents().size() - 1; i >= 0; i--) {
-            SpringDocument document = text.documents().get(i);
-            if (active.contains(Setting.conditions(document))) {
-                text = space.edits().delete(text, i,
-                        identities.stream().map(settingsOf(document)::get).filter(Objects::nonNull).toList());
-            }
-        }
-        edited.put(item, text);
-    }
-
-    private Map<String, Setting> settingsOf(SpringDocument document) {
-        return settings.computeIfAbsent(document, Setting::of);
-    }
-
-    private void copy(Setting setting, ItemName item) {
-        ItemName origin = source.origin(setting).item();
-        Release release = sourceItem(origin);
-        PropertyEdits from = sources.computeIfAbsent(origin,
-                _ -> PropertyEdits.of(release.entry().format(), release.content()));
-        String first = setting.values().getFirst().path();
-        int fromDocument = last(from, i -> source.isActive(origin, i)
-                && from.documents().get(i).properties().containsKey(first));
-        if (!target.releases().containsKey(item)) {
-            formats.putIfAbsent(item, release.entry().format());
-        }
-        PropertyEdits text = textOf(item);
-        Map<String, String> conditions = conditionsFor(Setting.conditions(from.documents().get(fromDocument)));
-        int document = documentFor(text, Setting.identity(setting.name()), conditions);
-        Source copy = new Source(
-                Objects.requireNonNull(
-                        settingsOf(from.documents().get(fromDocument)).get(Setting.identity(setting.name()))),
-                from, fromDocument);
-        if (document < text.documents().size()) {
-            pending.computeIfAbsent(new Place(item, document), _ -> new ArrayList<>()).add(copy);
-        } else {
-            edited.put(item,
-                    space.edits().copy(
-                            conditions.isEmpty() ? text : withConditions(text, conditions, from, fromDocument),
-                            document, List.of(copy)));
-        }
+    /** A value goes where the present one wins, unless that would give a profile's value to all profiles. */
+    private Transfer transfer(ItemName origin, ItemName item, String identity) {
+        Map<String, String> from = source.conditions(origin, identity).getLast();
+        Map<String, String> to = conditionsFor(from);
+        List<Map<String, String>> present = target.conditions(item, identity);
+        return new Transfer(origin, from, item,
+                !present.isEmpty() && (to.isEmpty() || !present.getLast().isEmpty()) ? present.getLast() : to);
     }
 
     /** A value that the source has only for a profile must not reach the target's other profiles. */
     private Map<String, String> conditionsFor(Map<String, String> ofSource) {
-        if (ofSource.isEmpty() || active.contains(ofSource)
+        if (ofSource.isEmpty() || target.isActive(ofSource)
                 || application.source().profiles().equals(application.target().profiles())) {
             return ofSource;
         }
@@ -223,36 +179,6 @@ final class PropertyPromotion {
                 ? application.target().profiles()
                 : application.targetProfiles();
         return Map.of(Setting.identity(ON_PROFILE), profiles.isEmpty() ? "default" : profiles.getLast());
-    }
-
-    /** Returns the document in which a value wins; the one after the last if a new one is needed. */
-    private int documentFor(PropertyEdits text, String identity, Map<String, String> conditions) {
-        List<SpringDocument> documents = text.documents();
-        int winner = last(text, i -> active.contains(Setting.conditions(documents.get(i)))
-                && settingsOf(documents.get(i)).containsKey(identity));
-        if (winner >= 0 && (conditions.isEmpty() || !Setting.conditions(documents.get(winner)).isEmpty())) {
-            return winner;
-        }
-        return IntStream.range(winner + 1, documents.size())
-                .filter(i -> Setting.conditions(documents.get(i)).equals(conditions)).findFirst()
-                .orElse(documents.size());
-    }
-
-    private PropertyEdits withConditions(PropertyEdits text, Map<String, String> conditions, PropertyEdits from,
-            int fromDocument) {
-        int document = text.documents().size();
-        SpringDocument model = from.documents().get(fromDocument);
-        active.add(conditions);
-        space.charge(text.content());
-        if (!conditions.equals(Setting.conditions(model))) {
-            return text.set(document, ON_PROFILE, conditions.values().iterator().next());
-        }
-        PropertyEdits result = text;
-        for (Setting condition : Setting.of(model).values().stream().filter(Setting::isCondition).toList()) {
-            space.charge(result.content());
-            result = result.copy(document, condition.name(), from, fromDocument);
-        }
-        return result;
     }
 
     private void verify(Set<String> selected) {
@@ -274,11 +200,11 @@ final class PropertyPromotion {
         }
     }
 
-    private PropertyEdits textOf(ItemName item) {
+    private SettingsText textOf(ItemName item) {
         return edited.computeIfAbsent(item, _ -> {
             Release release = target.releases().get(item);
             DocumentFormat format = formatOf(item);
-            return PropertyEdits.of(format,
+            return new SettingsText(format,
                     release != null ? release.content() : format == DocumentFormat.JSON ? "{}\n" : "");
         });
     }
@@ -290,11 +216,6 @@ final class PropertyPromotion {
 
     private Release sourceItem(ItemName item) {
         return Objects.requireNonNull(source.releases().get(item));
-    }
-
-    private static int last(PropertyEdits text, IntPredicate wanted) {
-        return IntStream.iterate(text.documents().size() - 1, i -> i >= 0, i -> i - 1).filter(wanted).findFirst()
-                .orElse(-1);
     }
 
     private static Set<String> identities(Resolved one, Resolved other) {

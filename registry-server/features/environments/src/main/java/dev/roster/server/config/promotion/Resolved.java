@@ -9,21 +9,28 @@ import dev.roster.server.config.effective.EffectiveConfig.Origin;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.effective.Target;
 import dev.roster.server.config.format.DocumentProperty;
+import dev.roster.server.config.spring.SpringDocument;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** What an application gets on one side of a promotion, as settings. Secrets are encrypted. Immutable. */
 final class Resolved {
     private final Map<ItemName, Release> releases = new LinkedHashMap<>();
     private final Map<String, Origin> origins = new HashMap<>();
     private final Map<String, Setting> settings;
-    private final List<ConditionalDocument> conditional;
+    /** By item and relaxed name: the conditions of the active documents that set it, in their order. */
+    private final Map<ItemName, Map<String, List<Map<String, String>>>> setBy = new HashMap<>();
+    private final Set<Map<String, String>> active = new HashSet<>();
     private final boolean complete;
 
     Resolved(EffectiveConfigs configs, Target target, Function<ItemName, Optional<Release>> items) {
@@ -35,7 +42,20 @@ final class Resolved {
                         one.chosen().column()))
                 .sorted(Comparator.comparingInt(DocumentProperty::line).thenComparingInt(DocumentProperty::column))
                 .toList());
-        this.conditional = config.documents();
+        releases.forEach((item, release) -> {
+            Map<String, List<Map<String, String>>> names = setBy.computeIfAbsent(item, _ -> new HashMap<>());
+            Set<Integer> inactive = config.documents().stream().filter(one -> one.item().equals(item) && !one.active())
+                    .map(ConditionalDocument::number).collect(Collectors.toSet());
+            int number = 0;
+            for (SpringDocument document : configs.documentsOf(release).documents()) {
+                if (!inactive.contains(++number)) {
+                    Map<String, String> conditions = Setting.conditions(document);
+                    active.add(conditions);
+                    Setting.of(document).keySet()
+                            .forEach(name -> names.computeIfAbsent(name, _ -> new ArrayList<>()).add(conditions));
+                }
+            }
+        });
         this.complete = config.complete();
     }
 
@@ -59,9 +79,13 @@ final class Resolved {
         return new Origin(setting.text(), first.item(), first.version(), false, first.line(), first.column());
     }
 
-    /** Returns whether a document of an item, numbered from 0, is active. */
-    boolean isActive(ItemName item, int document) {
-        return conditional.stream()
-                .noneMatch(one -> one.item().equals(item) && one.number() == document + 1 && !one.active());
+    /** Returns the conditions of an item's active documents that have a setting. The last one wins. */
+    List<Map<String, String>> conditions(ItemName item, String identity) {
+        return setBy.getOrDefault(item, Map.of()).getOrDefault(identity, List.of());
+    }
+
+    /** Returns whether a document with these conditions is active. */
+    boolean isActive(Map<String, String> conditions) {
+        return active.contains(conditions);
     }
 }

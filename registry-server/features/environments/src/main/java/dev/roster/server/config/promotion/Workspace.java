@@ -6,24 +6,22 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
-import dev.roster.server.config.edit.BulkEdits;
-import dev.roster.server.config.edit.Setting;
+import dev.roster.server.config.edit.SettingsText;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.format.DocumentFormat;
-import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.secret.SecretVault;
-import dev.roster.server.config.spring.SpringDocuments;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Both sides of a promotion at one revision, with the drafts made so far laid over the target. Not thread-safe; used
@@ -33,7 +31,7 @@ final class Workspace {
     /**
      * Limit (Configuration): Characters parsed for a promotion.
      *
-     * <p>Bounds the CPU time of a request and the size of its response. Some layouts are parsed again for every edit.
+     * <p>Bounds the CPU time of a request and the size of its response.
      */
     private static final long MAX_PARSED_CHARACTERS = 16L * 1024 * 1024;
     private static final int MIN_COST = 2048;
@@ -95,20 +93,17 @@ final class Workspace {
         return items;
     }
 
-    /** Returns the settings of each document of a version; none for XML and plain text. Empty if unreadable. */
-    Optional<List<Map<String, Setting>>> settings(Release release) {
-        if (release.entry().format() == DocumentFormat.TOML) {
-            DocumentProperties read = DocumentProperties.read(DocumentFormat.TOML, release.content());
-            return read.complete() ? Optional.of(List.of(Setting.group(read.properties()))) : Optional.empty();
-        }
-        SpringDocuments read = configs.documentsOf(release);
-        return read.complete()
-                ? Optional.of(read.documents().stream().map(Setting::of).toList())
-                : Optional.empty();
+    /** @throws PropertyEditException if the version cannot be read */
+    static SettingsText settings(@Nullable Release release) {
+        return release == null
+                ? new SettingsText(DocumentFormat.PROPERTIES, "")
+                : SettingsText.ofAny(release.entry().format(), release.content());
     }
 
-    BulkEdits edits() {
-        return new BulkEdits(this::charge);
+    /** Accounts for an edit, and makes it. */
+    SettingsText edit(SettingsText text, UnaryOperator<SettingsText> edit) {
+        charge(text.content());
+        return edit.apply(text);
     }
 
     boolean isExhausted() {

@@ -35,10 +35,32 @@ class PropertyPromotionTest extends PromotionFixture {
         Promoted promoted = apply(EDITOR, ORDERS, properties("pool.max-size", "fresh", "old"));
 
         assertThat(stored(PRODUCTION, "orders")).isEqualTo(
-                "# Pool\r\npool:\r\n  maxSize: 20 # tuned\r\n  idle: 2\r\nolder: 2\r\nfresh: yes please\r\n");
+                "# Pool\r\npool:\r\n  max-size: 20 # tuned\r\n  idle: 2\r\nolder: 2\r\nfresh: yes please\r\n");
         assertThat(promoted.drafts().getFirst().changes()).extracting(Promoted.Change::name)
-                .containsExactly("fresh", "old", "pool.maxSize");
+                .containsExactly("fresh", "old", "pool.max-size");
         assertThat(differing(EDITOR, ORDERS)).containsExactly("older", "pool.idle");
+    }
+
+    @Test
+    void keepsTheOrderOfAMapAndItsAliases() {
+        publish(STAGING, "orders", "wait: &w 9s\nmail: *w\npaths:\n  users: /u\n  basket: /b\n  rest: /**\n");
+        publish(PRODUCTION, "orders", "wait: &w 5s\nmail: *w\npaths:\n  users: /u\n  rest: /**\n");
+
+        apply(EDITOR, ORDERS, properties("paths.basket", "wait", "mail"));
+
+        assertThat(stored(PRODUCTION, "orders")).isEqualTo(stored(STAGING, "orders"));
+    }
+
+    @Test
+    void listsAndCopiesAnotherSpelling() {
+        publish(STAGING, "orders", "options:\n  useSSL: true\n");
+        publish(PRODUCTION, "orders", "options:\n  use-ssl: true\n");
+
+        assertThat(promotions.compare(EDITOR, ORDERS).properties()).extracting(Differences.Property::targetName)
+                .containsExactly("options.use-ssl");
+        apply(EDITOR, ORDERS, properties("options.useSSL"));
+
+        assertThat(stored(PRODUCTION, "orders")).isEqualTo("options:\n  useSSL: true\n");
     }
 
     @Test
@@ -175,7 +197,7 @@ class PropertyPromotionTest extends PromotionFixture {
 
         Promoted promoted = apply(readingSecretsOf(STAGING), ORDERS, properties("api-key"));
 
-        assertThat(plain("orders")).isEqualTo("own: \"mine\"\napi-key: \"from \\\"staging\\\"\"\n");
+        assertThat(plain("orders")).isEqualTo("own: \"mine\"\napiKey: \"from \\\"staging\\\"\"\n");
         assertThat(stored(PRODUCTION, "orders")).startsWith(own);
         assertThat(promoted.drafts().toString()).doesNotContain("staging", "mine", "rs1.");
     }
