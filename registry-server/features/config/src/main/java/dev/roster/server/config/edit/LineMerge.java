@@ -12,6 +12,7 @@ import org.eclipse.jgit.diff.EditList;
 import org.eclipse.jgit.diff.HistogramDiff;
 import org.eclipse.jgit.diff.RawText;
 import org.eclipse.jgit.diff.RawTextComparator;
+import org.eclipse.jgit.diff.SequenceComparator;
 
 /**
  * A three-way merge of lines. Unlike in Git, changes of neighboring lines do not collide, since each line of a configuration is
@@ -20,6 +21,8 @@ import org.eclipse.jgit.diff.RawTextComparator;
  * @param collisions at how many places both sides have changed the same lines differently
  */
 public record LineMerge(String text, int collisions) {
+
+    private static final int MAX_COMPARISONS = 5_000_000;
 
     /**
      * Applies to a target what a source has changed in their base.
@@ -87,11 +90,23 @@ public record LineMerge(String text, int collisions) {
         return text.startsWith("\r", text.indexOf('\n') - 1) ? "\r\n" : "\n";
     }
 
-    /** The fallback for many equal lines takes quadratic time. Without it, they count as one change. */
+    /** Diffs can take quadratic time. Past a limit, or among many equal lines, the rest counts as one change. */
     private static EditList changes(RawText before, RawText after) {
         HistogramDiff diff = new HistogramDiff();
         diff.setFallbackAlgorithm(null);
-        return diff.diff(RawTextComparator.DEFAULT, before, after);
+        return diff.diff(new SequenceComparator<RawText>() {
+            private long left = MAX_COMPARISONS;
+
+            @Override
+            public boolean equals(RawText one, int line, RawText other, int otherLine) {
+                return left-- > 0 && RawTextComparator.DEFAULT.equals(one, line, other, otherLine);
+            }
+
+            @Override
+            public int hash(RawText text, int line) {
+                return RawTextComparator.DEFAULT.hash(text, line);
+            }
+        }, before, after);
     }
 
     /** One of the two texts, with those of its changes that are not merged yet. */

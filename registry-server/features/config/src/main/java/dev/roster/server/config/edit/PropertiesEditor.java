@@ -201,8 +201,9 @@ final class PropertiesEditor implements SyntaxEditor {
         return entry == null ? null : Comment.of(source, entry, "#!", -1);
     }
 
-    /** Returns the entry that begins with a property. */
+    /** Returns the entry that begins with a property or list. */
     private @Nullable Entry entryOf(String name) {
-        return byKey.containsKey(name) || !name.endsWith("[0]") ? byKey.get(name) : listOf(name);
+        return Stream.of(name, name + "[0]", name + LIST, name.replaceFirst("\\[0]$", LIST)).map(byKey::get)
+                .filter(Objects::nonNull).findFirst().orElse(null);
     }
 }

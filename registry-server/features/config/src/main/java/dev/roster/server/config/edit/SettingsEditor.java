@@ -286,7 +286,7 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
     /**
      * Copies the comments of new properties and their new parents, and without a base also those of changed ones. A respelled
      * property keeps its own, unless it is copied with another.
-    */
+     */
     private SettingsText comment(SettingsText start, SettingsText text, List<Slot> slots) {
         Map<Comment, Edit> edits = new LinkedHashMap<>();
         for (Slot slot : slots) {

@@ -112,9 +112,12 @@ record SourceText(String text) {
         return lineStart(text.length()) < text.length();
     }
 
+    /** Inserts after the line end if there is one, since another edit may remove the line. */
     Splice insertBelow(int offset, List<String> lines) {
         String newline = newline(offset);
-        return new Splice(lineEnd(offset), lineEnd(offset), newline + String.join(newline, lines));
+        String joined = String.join(newline, lines);
+        return new Splice(nextLine(offset), nextLine(offset),
+                lineEnd(offset) < text.length() ? joined + newline : newline + joined);
     }
 
     Splice insertAbove(int offset, List<String> lines) {

@@ -10,6 +10,7 @@ import dev.roster.server.config.format.SourceNode.Style;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,16 +32,21 @@ final class YamlEditor implements SyntaxEditor {
     private final boolean first;
     private final YamlWriter writer;
 
-    /** The entries without children. If a name is written twice, as {@code a.b} and below {@code a}, the last wins. */
-    private final Map<String, Place> leaves = new HashMap<>();
+    /** The entries by name. One may be written twice, as {@code a.b} and below {@code a}. */
+    private final Map<String, List<Place>> places = new HashMap<>();
 
-    /** The keys that lead to each of them. */
-    private final Map<String, List<String>> parents = new HashMap<>();
+    /** The mappings that have a key with a dot. */
+    private final Set<String> dotted = new HashSet<>();
 
-    /** An entry with its property name, and whether it is inside braces or brackets. */
-    private record Place(String name, Entry entry, boolean inFlow) {
+    /** An entry with its property name, whether it is inside braces or brackets, and the keys that lead to it. */
+    private record Place(String name, Entry entry, boolean inFlow, List<String> keys) {
+
         SourceNode value() {
             return entry.value();
+        }
+
+        boolean contains(int offset) {
+            return entry.start() <= offset && offset < value().end();
         }
     }
 
@@ -66,13 +72,13 @@ final class YamlEditor implements SyntaxEditor {
 
     private void index(SourceNode node, String path, List<String> above) {
         for (Entry entry : node.entries()) {
-            String name = entry.nameIn(path);
-            if (entry.value().entries().isEmpty()) {
-                leaves.put(name, new Place(name, entry, node.isFlow()));
-                parents.put(name, above);
-            } else {
-                index(entry.value(), name, Stream.concat(above.stream(), Stream.of(entry.key())).toList());
+            Place place = new Place(entry.nameIn(path), entry, node.isFlow(),
+                    Stream.concat(above.stream(), Stream.of(entry.key())).toList());
+            places.computeIfAbsent(place.name, _ -> new ArrayList<>()).add(place);
+            if (entry.key().contains(".")) {
+                dotted.add(path);
             }
+            index(entry.value(), place.name, place.keys);
         }
     }
 
@@ -80,29 +86,16 @@ final class YamlEditor implements SyntaxEditor {
         return source.before(entry.start()).length();
     }
 
-    /** Returns the entries that have this name or contain it, in the order of the text. */
+    /** Returns the entries that have this name or contain it, outer ones first. */
     private List<Place> along(String name) {
-        List<Place> places = new ArrayList<>();
-        if (root != null) {
-            collect(root, "", name, places);
-        }
-        return places;
+        return PropertyNames.lineage(name).stream().flatMap(one -> places.getOrDefault(one, List.of()).stream())
+                .toList();
     }
 
-    private static void collect(SourceNode node, String path, String name, List<Place> places) {
-        int rest = name.startsWith(".", path.length()) ? path.length() + 1 : path.length();
-        for (Entry entry : node.entries()) {
-            if (name.startsWith(entry.key(), rest) && PropertyNames.isAtOrBelow(name, entry.nameIn(path))) {
-                places.add(new Place(entry.nameIn(path), entry, node.isFlow()));
-                collect(entry.value(), entry.nameIn(path), name, places);
-            }
-        }
-    }
-
+    /** Returns the last entry of a name that has no children, or else the last one. */
     private @Nullable Place find(String name) {
-        return leaves.containsKey(name)
-                ? leaves.get(name)
-                : along(name).reversed().stream().filter(place -> place.name().equals(name)).findFirst().orElse(null);
+        return places.getOrDefault(name, List.of()).reversed().stream()
+                .max(Comparator.comparing(place -> place.value().entries().isEmpty())).orElse(null);
     }
 
     @Override
@@ -112,8 +105,8 @@ final class YamlEditor implements SyntaxEditor {
 
     @Override
     public NewValue asWritten(String name, NewValue value) {
-        Place place = leaves.get(name);
-        if (place == null) {
+        Place place = find(name);
+        if (place == null || !place.value().entries().isEmpty()) {
             return value;
         }
         SourceNode node = place.value();
@@ -125,8 +118,7 @@ final class YamlEditor implements SyntaxEditor {
                     && LITERAL.matcher(text).matches() ? text : null;
             default -> null;
         };
-        return value.as(new NewValue.Written(literal, Stream
-                .concat(parents.getOrDefault(name, List.of()).stream(), Stream.of(place.entry().key())).toList()));
+        return value.as(new NewValue.Written(literal, place.keys));
     }
 
     @Override
@@ -140,8 +132,7 @@ final class YamlEditor implements SyntaxEditor {
 
     @Override
     public boolean mayInherit(String name) {
-        return along(name).stream().flatMap(place -> place.value().entries().stream())
-                .anyMatch(entry -> entry.key().equals(MERGE));
+        return along(name).stream().anyMatch(place -> places.containsKey(place.name + "." + MERGE));
     }
 
     @Override
@@ -253,9 +244,8 @@ final class YamlEditor implements SyntaxEditor {
     /** Finds the innermost mapping or list that can take a property, and that has its neighbor. */
     private Insertion insertion(Put put, NewValue value) {
         String name = put.name();
-        int neighbor = Optional.ofNullable(put.neighbor()).stream().flatMap(other -> along(other).stream())
-                .max(Comparator.comparingInt(place -> place.name().length())).map(place -> place.entry().start())
-                .orElse(-1);
+        List<Place> toNeighbor = put.neighbor() == null ? List.of() : along(put.neighbor());
+        int neighbor = toNeighbor.isEmpty() ? -1 : toNeighbor.getLast().entry().start();
         // If the name already has children, its value needs a dotted key further out.
         int needed = defines(name) ? 2 : 1;
         // Programs other than Spring read JSON too, so its keys stay as they are written.
@@ -264,25 +254,25 @@ final class YamlEditor implements SyntaxEditor {
                 .filter(place -> PropertyNames.segments(name.substring(place.name().length())).size() >= needed)
                 .filter(place -> exact
                         ? value.writtenKeys(name, place.name().length(), name.length()) != null
-                        : neighbor < 0 || (place.entry().start() <= neighbor && neighbor < place.value().end()))
+                        : neighbor < 0 || place.contains(neighbor))
                 .filter(place -> place.value().isMapping() || place.value().isList() || isEmpty(place.value())
                         || place.value().style() == Style.ALIAS)
                 .max(Comparator.comparingInt(place -> place.name().length())).orElse(null);
-        SourceNode node = parent == null ? root : parent.value();
-        List<Entry> entries = node == null ? List.of() : node.entries();
-        Entry next = put.precedes() && neighbor >= 0
-                ? entries.stream().filter(entry -> entry.value().end() > neighbor).findFirst().orElse(null)
-                : null;
+        Entry next = toNeighbor.stream()
+                .filter(place -> put.precedes() && place.contains(neighbor)
+                        && (parent == null || parent.contains(neighbor))
+                        && place.keys.size() == (parent == null ? 1 : parent.keys.size() + 1))
+                .map(Place::entry).findFirst().orElse(null);
         int from = parent == null ? 0 : parent.name().length();
         List<String> keys = PropertyNames.segments(name.substring(from));
         int list = keys.contains("[0]") ? Math.max(1, keys.indexOf("[0]")) : keys.size();
-        NewValue dotted = value.below(keys.subList(list, keys.size()))
+        NewValue flat = value.below(keys.subList(list, keys.size()))
                 .below(List.of(PropertyNames.join(keys.subList(0, list))));
         NewValue nested = value.below(value.keys(name, from, name.length()));
         return value.writtenKeys(name, from, name.length()) == null
-                && entries.stream().anyMatch(entry -> entry.key().contains("."))
-                        ? new Insertion(parent, next, dotted, nested)
-                        : new Insertion(parent, next, nested, dotted);
+                && dotted.contains(name.substring(0, from))
+                        ? new Insertion(parent, next, flat, nested)
+                        : new Insertion(parent, next, nested, flat);
     }
 
     private List<Edit> insert(Insertion insertion) {

@@ -78,6 +78,13 @@ final class BoundText {
 
     /** Returns what the spellings of a name have in common. */
     static String relaxed(String name) {
-        return bound(name).replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
+        return bound(name).replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the relaxed name of a property, or of the list that it is an element of. */
+    static String unit(String name) {
+        String relaxed = relaxed(name);
+        int dot = relaxed.lastIndexOf('.');
+        return Character.isDigit(relaxed.charAt(dot + 1)) ? relaxed.substring(0, dot) : relaxed;
     }
 }

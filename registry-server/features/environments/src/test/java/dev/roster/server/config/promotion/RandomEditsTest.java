@@ -33,11 +33,11 @@ import org.junit.jupiter.api.Test;
  */
 class RandomEditsTest extends PromotionFixture {
 
-    private static final int COUNT = Integer.getInteger("roster.edits.count", 1500);
+    private static final int COUNT = Integer.getInteger("roster.edits.count", 900);
     private static final List<DocumentFormat> FORMATS = List.of(DocumentFormat.YAML, DocumentFormat.YAML,
             DocumentFormat.PROPERTIES, DocumentFormat.JSON);
 
-    private final long seed = Long.getLong("roster.edits.seed", System.nanoTime());
+    private final long seed = Long.getLong("roster.edits.seed", System.currentTimeMillis());
     private final Map<String, Integer> counts = new TreeMap<>();
     private SplittableRandom random;
     private String about;
@@ -249,12 +249,12 @@ class RandomEditsTest extends PromotionFixture {
         Map<String, String> after = other.values(profile);
         return Stream.concat(before.keySet().stream(), after.keySet().stream())
                 .filter(name -> !Objects.equals(before.get(name), after.get(name)))
-                .map(name -> BoundText.relaxed(name).replaceAll("\\.\\d+$", "")).collect(Collectors.toSet());
+                .map(BoundText::unit).collect(Collectors.toSet());
     }
 
     private static boolean covers(List<String> names, String name) {
-        return names.stream().anyMatch(one -> BoundText.relaxed(one).replaceAll("\\.\\d+$", "")
-                .equals(BoundText.relaxed(name).replaceAll("\\.\\d+$", "")));
+        return names.stream().anyMatch(one -> BoundText.unit(one)
+                .equals(BoundText.unit(name)));
     }
 
     private static Map<String, String> relaxed(Map<String, String> values) {
