@@ -3056,6 +3056,39 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/configs/{item}/text-edits:
+    post:
+      operationId: editConfigText
+      tags: [configuration]
+      summary: Preview the result of editing a text
+      description: |
+        Stores nothing, and reads no version of the item. Applies one edit to `content`, and checks that nothing else has changed. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/item'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/TextEditRequest'}
+            example: {format: yaml, content: "greeting: Hello\n", replace: {value: Hello, with: Hi}}
+      responses:
+        '200':
+          description: The edited text
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EditedText'}
+              example: {content: "greeting: Hi\n", replaced: 1, places: [{line: 1, left: 'greeting: ', right: ''}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/PropertyNotEditable'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/configs/{item}/property-history:
     get:
       operationId: getConfigPropertyHistory
@@ -12126,6 +12159,36 @@ components:
         format: {$ref: '#/components/schemas/ConfigFormat'}
         content: {type: string, description: 'The text to edit, such as an earlier result; by default that of the base version. With it, the item need not exist'}
         edits: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/PropertyEditRequest'}}
+    TextEditRequest:
+      type: object
+      additionalProperties: false
+      required: [format, content]
+      properties:
+        format: {$ref: '#/components/schemas/ConfigFormat'}
+        content: {type: string}
+        replace:
+          type: object
+          additionalProperties: false
+          required: [value, with]
+          description: Replaces a text within values, but not within keys, comments or secrets. Case matters.
+          properties:
+            value: {type: string, minLength: 1, maxLength: 200}
+            with: {type: string, maxLength: 200}
+            inside: {type: boolean, default: false, description: Also within a longer word or number}
+    EditedText:
+      type: object
+      required: [content, replaced, places]
+      properties:
+        content: {type: string}
+        replaced: {type: integer, description: How often a value was replaced}
+        places:
+          type: array
+          maxItems: 10
+          description: The first of these places, with the text to their left and right
+          items:
+            type: object
+            required: [line, left, right]
+            properties: {line: {type: integer}, left: {type: string}, right: {type: string}}
     PropertyVersion:
       type: object
       required: [version]

@@ -19,6 +19,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -72,10 +73,8 @@ class ReplaceController {
         if (replacement.with().equals(replacement.value())) {
             return Impact.NONE;
         }
-        Documents documents = new Documents(ns, api);
         return Impact.of(api, ns, found.items().stream().filter(Occurrences.Item::editable)
-                .map(item -> new Impact.Document(item.name(), null, () -> documents.version(item.name(), item.version())
-                        .filter(text -> replacement.bytesAfter(text) <= Occurrences.MAX_BYTES).map(replacement::apply)))
+                .map(item -> new Impact.Document(item.name(), null, () -> Optional.of(item.edited().content())))
                 .toList());
     }
 
@@ -111,12 +110,13 @@ class ReplaceController {
         for (Matcher chosen : items.stream().map(CHOSEN::matcher).filter(Matcher::matches).toList()) {
             ConfigItem item = api.ask(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions/{version}", ns,
                     chosen.group(1), chosen.group(2)).query("secrets", "cipher"), ConfigItem.class);
-            bytes += Math.max(item.content().length(), replacement.bytesAfter(item.content()));
+            String content = replacement.in(item, ns, api).content();
+            bytes += Occurrences.bytes(content);
             if (bytes > Occurrences.MAX_BYTES) {
                 return Map.of();
             }
             drafts.put(item.name(), new DraftRequest(ConfigChangeRequest.Action.PUBLISH, item.version(), item.format(),
-                    replacement.apply(item.content()), null, null));
+                    content, null, null));
         }
         return drafts;
     }

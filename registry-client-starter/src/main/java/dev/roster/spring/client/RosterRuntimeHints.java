@@ -62,6 +62,7 @@ import dev.roster.api.config.ConfigSummary;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.DeliveryReportRequest;
 import dev.roster.api.config.DraftRequest;
+import dev.roster.api.config.EditedText;
 import dev.roster.api.config.EffectiveConfig;
 import dev.roster.api.config.EffectiveDocument;
 import dev.roster.api.config.EffectiveItem;
@@ -144,6 +145,7 @@ import dev.roster.api.config.StartFailure;
 import dev.roster.api.config.StartReportRequest;
 import dev.roster.api.config.StartRequirements;
 import dev.roster.api.config.SuppliedMetadata;
+import dev.roster.api.config.TextEditRequest;
 import dev.roster.api.config.UndeleteRequest;
 import dev.roster.api.config.UndoRequest;
 import dev.roster.api.config.UndoResult;
@@ -329,7 +331,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ItemVersion.class, EncryptPasswordsRequest.class, EncryptedPasswords.class, ConfigHistoryPolicy.class,
             HistoryPurge.class, PurgedVersions.class,
             ItemProperties.class, ItemProperty.class, PropertyEditRequest.class, PropertyEditsRequest.class,
-            PropertyHistory.class, PropertyVersion.class,
+            PropertyHistory.class, PropertyVersion.class, TextEditRequest.class, EditedText.class,
             ConfigHistoryPolicyRequest.class,
             ConfigHit.class, ConfigImportItem.class, ConfigImportReport.class, ConfigImportRun.class, ConfigItem.class,
             ConfigMetadata.class, SuppliedMetadata.class, MetadataBuild.class, MetadataManifestRequest.class,

@@ -44,7 +44,7 @@ class ReplacePagesTest extends ChangesTest {
     @Test
     void leavesNoPartBehindWhenADocumentWouldBreak() {
         signInAsAdmin();
-        open("/replace?value=10.0.0.1&with=a%27b");
+        open("/replace?value=10.0.0.1&with=%7Bsecret%7Dx");
         push(DRAFT, Map.of("item", ticked(), "title", "Move Redis"));
 
         assertThat(browser.status()).isEqualTo(400);
@@ -69,9 +69,19 @@ class ReplacePagesTest extends ChangesTest {
         publish("words", "a: " + "zz ".repeat(10_000) + "\n");
         signInAsAdmin();
         open("/replace?value=zz&with=" + "y".repeat(200));
-        push(DRAFT);
 
-        assertThat(shown("[role=alert]")).startsWith("A change set holds");
+        assertThat(shown("#rejected")).endsWith(": words");
+        assertThat(browser.page().select("[name=item]")).isEmpty();
+    }
+
+    @Test
+    void renamesNoKeyAndQuotesWhatNeedsIt() {
+        publish("cache", "redis: # redis\n  host: redis\n");
+        signInAsAdmin();
+        open("/replace?value=redis&with=a:%20%23b%27");
+        push(DRAFT, Map.of("item", ticked()));
+
+        assertThat(shown(".diff ins")).isEqualTo("host: \"a: #b'\" url: 'a: #b''://10.0.0.1:6379/rs1'");
     }
 
     @Test

@@ -1,0 +1,58 @@
+package dev.roster.server.api.config;
+
+import dev.roster.api.config.EditedText;
+import dev.roster.api.config.TextEditRequest;
+import dev.roster.server.api.wire.ConfigRecords;
+import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.edit.ValueReplacement;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.Heavy;
+import dev.roster.server.web.NotAudited;
+import dev.roster.server.web.RequiresRole;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Edits a text that the caller sends, so that clients need no editor of their own. */
+@RestController
+final class TextEditController {
+
+    @PostMapping(path = "/api/v1/namespaces/{namespace}/configs/{item}/text-edits", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @RequiresRole(Role.READER)
+    @Heavy
+    @NotAudited(because = "nothing is published")
+    ResponseEntity<EditedText> edit(Caller caller, @PathVariable String namespace, @PathVariable String item,
+            @RequestBody TextEditRequest request) {
+        caller.require(Role.READER, ConfigController.key(namespace, item).place());
+        DocumentFormat format = ConfigRecords.format(required("format", request.format()));
+        String content = text("content", request.content());
+        return ResponseEntity.ok().header(HttpHeaders.CACHE_CONTROL, "no-store").body(replace(format, content, required("replace", request.replace())));
+    }
+
+    private static EditedText replace(DocumentFormat format, String content, TextEditRequest.Replace replace) {
+        ValueReplacement.Result result = new ValueReplacement(format, required("replace.value", replace.value()), required("replace.with", replace.with()), Boolean.TRUE.equals(replace.inside())).in(content);
+        return new EditedText(result.content(), result.count(), result.places().stream().map(place -> new EditedText.Place(place.line(), place.left(), place.right())).toList());
+    }
+
+    private static String text(String field, @Nullable String text) {
+        if (required(field, text).length() > ChangePlan.MAX_CONTENT_BYTES) {
+            throw ProblemException.invalidArgument(field, null, "a text that an item can hold");
+        }
+        return required(field, text);
+    }
+
+    private static <T> T required(String field, @Nullable T value) {
+        if (value == null) {
+            throw ProblemException.invalidArgument(field, null, "a value");
+        }
+        return value;
+    }
+}
