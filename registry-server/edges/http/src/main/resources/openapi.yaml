@@ -3078,7 +3078,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EditedText'}
-              example: {content: "greeting: Hi\n", replaced: 1, places: [{line: 1, left: 'greeting: ', right: ''}]}
+              example: {content: "greeting: Hi\n", conflicts: 0, replaced: 1, places: [{line: 1, left: 'greeting: ', right: ''}]}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -12163,6 +12163,7 @@ components:
       type: object
       additionalProperties: false
       required: [format, content]
+      description: Has exactly one of `replace`, `merge` and `flags`
       properties:
         format: {$ref: '#/components/schemas/ConfigFormat'}
         content: {type: string}
@@ -12175,11 +12176,28 @@ components:
             value: {type: string, minLength: 1, maxLength: 200}
             with: {type: string, maxLength: 200}
             inside: {type: boolean, default: false, description: Also within a longer word or number}
+        merge:
+          type: object
+          additionalProperties: false
+          required: [base, theirs]
+          description: |
+            Adds the changes from `base` to `theirs`. Where an edit would be lost, overridden or duplicated, the result has both texts between the
+            lines `<<<<<<< yours`, `======= theirs` and `>>>>>>> end`. If a text has a syntax error, only lines are compared.
+          properties: {base: {type: string}, theirs: {type: string}}
+        flags:
+          type: object
+          additionalProperties: false
+          required: [path]
+          description: Sets or removes a field of a flag set. A list of flags is addressed by their keys too.
+          properties:
+            path: {type: array, minItems: 1, maxItems: 3, items: {type: string}, description: 'Such as `flags`, the key of a flag, and `state`'}
+            json: {type: string, description: 'The value as JSON; without it, the field is removed'}
     EditedText:
       type: object
-      required: [content, replaced, places]
+      required: [content, conflicts, replaced, places]
       properties:
         content: {type: string}
+        conflicts: {type: integer, description: At how many places a merge has left both texts between marker lines}
         replaced: {type: integer, description: How often a value was replaced}
         places:
           type: array

@@ -23,7 +23,7 @@ record Replacement(String value, String with, boolean inside) {
     EditedText in(ConfigItem item, String ns, Api api) {
         return api.ask(ApiCall.post("/namespaces/{namespace}/configs/{item}/text-edits", ns, item.name())
                 .body(new TextEditRequest(item.format(), item.content(),
-                        new TextEditRequest.Replace(value, with, inside))),
+                        new TextEditRequest.Replace(value, with, inside), null, null)),
                 EditedText.class);
     }
 }

@@ -3,7 +3,7 @@
  *
  * Purpose: the mandatory review before a publication, comparison of versions, previews. Offers {@link
  * dev.roster.console.diff.LineDiff}, which gives {@link dev.roster.console.diff.Hunk hunks} for a unified or a
- * side-by-side table, and {@link dev.roster.console.diff.Merge} for two edits of one document.
+ * side-by-side table.
  *
  * The algorithm is our own and not a library's, for two reasons. First, the documents are up to 1 MiB and come from users:
  * plain Myers takes time and memory in the square of the number of differences, so an editor who pastes a different file

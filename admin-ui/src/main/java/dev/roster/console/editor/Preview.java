@@ -5,9 +5,9 @@ import dev.roster.api.config.ConfigComparison;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.console.diff.DiffView;
-import dev.roster.console.diff.Merge;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.ServerAwayException;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -23,14 +23,16 @@ record Preview(DiffView diff, boolean unchanged, @Nullable ConfigCheck check, @N
         @Nullable ConfigFormat formerFormat, long secrets) {
     private static final Pattern SECRET = Pattern.compile("\\{(?:secret}|cipher}rs1\\.)");
 
+    private static final Set<String> MARKS = Set.of("<<<<<<< yours", "======= theirs", ">>>>>>> end");
+
     static Preview of(Item item, EditForm form, Situation situation, boolean split) {
         ConfigItem current = situation.current();
         boolean unchanged = form.isSameAs(current);
         String text = unchanged ? situation.content() : LineEnds.like(current, form.content());
         ConfigCheck check = null;
         EditFlaw flaw = null;
-        int mark = Merge.firstMark(text);
-        if (mark > 0 && Merge.firstMark(situation.content()) == 0) {
+        int mark = firstMark(text);
+        if (mark > 0 && firstMark(situation.content()) == 0) {
             flaw = new EditFlaw(409, "content", "editor.flaw.conflict", null, mark, 1);
         } else {
             try {
@@ -45,6 +47,11 @@ record Preview(DiffView diff, boolean unchanged, @Nullable ConfigCheck check, @N
         return new Preview(DiffView.ofEdit(situation.content(), text, split), unchanged, check, flaw,
                 current == null || current.format() == form.format() ? null : current.format(),
                 SECRET.matcher(text).results().count());
+    }
+
+    /** Returns the number of the first line that marks a conflict of a merge, from 1; 0 if there is none. */
+    private static int firstMark(String text) {
+        return text.lines().map(MARKS::contains).toList().indexOf(true) + 1;
     }
 
     boolean publishable() {

@@ -65,7 +65,7 @@ class FlagListController {
         sets.apply(ns, set).ifPresent(only -> {
             Map<String, String> segments = new LinkedHashMap<>();
             only.definitions().segments().forEach((name, logic) -> segments.put(name, sentences.ofSegment(logic)));
-            model.addAttribute("segments", segments).addAllAttributes(only.pending(api));
+            model.addAttribute("segments", segments).addAllAttributes(only.pending());
         });
         model.addAttribute("found", found).addAttribute("q", q.strip()).addAttribute("stale", stale)
                 .addAttribute("prefix", FlagSet.ITEM_PREFIX).addAttribute("flagSet", set).addAttribute("closed", closed)

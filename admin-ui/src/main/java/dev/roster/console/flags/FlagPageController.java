@@ -121,7 +121,7 @@ class FlagPageController {
         }
         try {
             StoredSet set = origin.get();
-            String text = set.withFlag(key, form.definition());
+            String text = set.with(form.definition(), "flags", key);
             Flag edited = Objects.requireNonNull(Review.validated(text).flags().get(key));
             if (review.fields().containsKey("try")) {
                 FlagResult result = edited.evaluate(FlagJson.fields(FormException.json(context))::get, moments::now);
@@ -148,7 +148,7 @@ class FlagPageController {
                         : StoredSet.ifVisible(api, rights, ns, set.name()).stream())
                 .map(there -> Switch.of(there, key, rights)).toList();
         return page(set.name(), key, form, set).addObject("flag", flag).addObject("switches", switches)
-                .addObject("own", Switch.of(set, key, rights)).addAllObjects(set.pending(api))
+                .addObject("own", Switch.of(set, key, rights)).addAllObjects(set.pending())
                 .addObject("stamp", StoredSet.stamp(form.flag().definition()));
     }
 

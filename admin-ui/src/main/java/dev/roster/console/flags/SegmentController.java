@@ -80,9 +80,7 @@ class SegmentController {
         if (group.conditions().isEmpty()) {
             throw new FormException("flags.flaw.segment-empty", key);
         }
-        return set.definitions().segments().isEmpty()
-                ? set.with(Map.of(key, group.toLogic()), Definitions.SEGMENTS)
-                : set.with(group.toLogic(), Definitions.SEGMENTS, key);
+        return set.with(group.toLogic(), Definitions.SEGMENTS, key);
     }
 
     private static String without(StoredSet set, String key) {

@@ -3,41 +3,40 @@ package dev.roster.console.flags;
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.EditedText;
 import dev.roster.api.config.GrayRelease;
+import dev.roster.api.config.TextEditRequest;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.client.flags.Flag;
-import dev.roster.client.flags.FlagDocument;
 import dev.roster.client.flags.FlagJson;
 import dev.roster.client.flags.FlagSet;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Address;
 import dev.roster.console.session.Rights;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 
 /** The current version of a flag set, or version 0 of a new one. */
-record StoredSet(String ns, String name, long version, ConfigFormat format, String content, Definitions definitions) {
+record StoredSet(Api api, String ns, String name, long version, ConfigFormat format, String content,
+        Definitions definitions) {
     private static final String ITEM = "/namespaces/{namespace}/configs/{item}";
     private static final String NEW_SET = "{\n  \"flags\": {}\n}\n";
 
     static StoredSet read(Api api, String ns, String name) {
         return api.find(ApiCall.get(ITEM, ns, FlagSet.ITEM_PREFIX + name).query("secrets", "cipher"), ConfigItem.class,
                 "config-not-found")
-                .map(item -> new StoredSet(ns, name, item.version(), item.format(), item.content(),
+                .map(item -> new StoredSet(api, ns, name, item.version(), item.format(), item.content(),
                         Definitions.of(item.content())))
-                .orElseGet(() -> new StoredSet(ns, name, 0, ConfigFormat.JSON, NEW_SET, Definitions.of(null)));
+                .orElseGet(() -> new StoredSet(api, ns, name, 0, ConfigFormat.JSON, NEW_SET, Definitions.of(null)));
     }
 
     /** Returns nothing if no set can have this name, or the user may not read it. */
@@ -74,31 +73,19 @@ record StoredSet(String ns, String name, long version, ConfigFormat format, Stri
         return flag;
     }
 
-    /** Returns the text with a value set, or removed if it is null. */
+    /** Returns the text with a value set, or removed if it is null. Only the fields that differ are written anew. */
     String with(@Nullable Object value, String... path) {
         if (!definitions.set().readable()) {
             throw new FormException("flags.invalid", name);
         }
-        return FlagDocument.read(content).with(value, path);
-    }
-
-    /** Returns the text with another definition of a flag. Only the fields that differ are written anew. */
-    String withFlag(String key, Map<String, @Nullable Object> definition) {
-        Flag old = definitions.flags().get(key);
-        if (old == null || old.definition().isEmpty()
-                || (definition.get("defaultVariant") == null && old.defaultVariant() != null)) {
-            // An edit of one field cannot write null.
-            return with(definition, "flags", key);
-        }
-        Map<List<String>, Optional<Object>> edits = new LinkedHashMap<>();
-        Stream.concat(old.definition().keySet().stream(), definition.keySet().stream())
-                .filter(field -> !Objects.equals(old.definition().get(field), definition.get(field)))
-                .forEach(field -> edits.put(List.of("flags", key, field), Optional.ofNullable(definition.get(field))));
-        return edits.isEmpty() ? content : FlagDocument.read(content).with(edits);
+        TextEditRequest.Flags edit = new TextEditRequest.Flags(List.of(path),
+                value == null ? null : FlagJson.compact(value));
+        return api.ask(ApiCall.post(ITEM + "/text-edits", ns, item())
+                .body(new TextEditRequest(format, content, null, null, edit)), EditedText.class).content();
     }
 
     /** Returns the gray release that has not ended. */
-    Optional<GrayRelease> rollout(Api api) {
+    Optional<GrayRelease> rollout() {
         return version == 0
                 ? Optional.empty()
                 : api.list(ApiCall.get(ITEM + "/gray-releases", ns, item()), GrayRelease.class).items().stream()
@@ -108,10 +95,10 @@ record StoredSet(String ns, String name, long version, ConfigFormat format, Stri
     }
 
     /** Returns the model of the notices about changes that not all clients have yet. */
-    Map<String, Object> pending(Api api) {
+    Map<String, Object> pending() {
         ApiCall sets = ApiCall.get("/namespaces/{namespace}/change-sets", ns).query("pending", true)
                 .query("limit", 200);
-        return Map.of("rollouts", rollout(api).stream().toList(), "changeSets", api.list(sets, ChangeSetSummary.class)
+        return Map.of("rollouts", rollout().stream().toList(), "changeSets", api.list(sets, ChangeSetSummary.class)
                 .items().stream().filter(one -> one.items() != null && one.items().contains(item())).toList());
     }
 }

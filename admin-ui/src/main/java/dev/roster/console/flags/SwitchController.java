@@ -61,7 +61,7 @@ class SwitchController {
             }
             return review(set, key, enabled, here, review);
         }
-        if (enabled && set.rollout(api).isPresent()) {
+        if (enabled && set.rollout().isPresent()) {
             Flash.done(redirect, "changes.staged");
             return new ModelAndView("redirect:" + set.page(key));
         }
@@ -83,7 +83,7 @@ class SwitchController {
         Map<String, @Nullable Object> definition = new LinkedHashMap<>(set.flag(key).definition());
         definition.put("state", "ENABLED");
         definition.put("defaultVariant", names.on());
-        return new Review(edits, fields, rights, api, redirect).proceed(set, key, set.withFlag(key, definition),
+        return new Review(edits, fields, rights, api, redirect).proceed(set, key, set.with(definition, "flags", key),
                 "Turn on flag " + key, set.page(key) + "/on");
     }
 

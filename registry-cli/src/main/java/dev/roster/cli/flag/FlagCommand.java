@@ -2,6 +2,8 @@ package dev.roster.cli.flag;
 
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.EditedText;
+import dev.roster.api.config.TextEditRequest;
 import dev.roster.api.flags.FeatureFlag;
 import dev.roster.api.flags.FeatureFlags;
 import dev.roster.api.flags.FlagStateRequest;
@@ -18,7 +20,6 @@ import dev.roster.cli.publish.PublishOptions;
 import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.WaitOptions;
 import dev.roster.client.flags.Flag;
-import dev.roster.client.flags.FlagDocument;
 import dev.roster.client.flags.FlagResult;
 import dev.roster.client.flags.FlagSet;
 import java.util.ArrayList;
@@ -94,8 +95,17 @@ public final class FlagCommand extends NamespaceOptions implements CommandGroup 
                 return after.version() == before.version()
                         ? Published.unchanged(after)
                         : Published.of(new Published.Version(item, after.version(), Published.Status.PUBLISHED));
-            }, () -> List.of(publishing.change(item, before.version(), before.format(), FlagDocument
-                    .read(before.content()).with(enabled ? "ENABLED" : "DISABLED", "flags", flag, "state")))));
+            }, () -> List
+                    .of(publishing.change(item, before.version(), before.format(), switched(api, before, enabled)))));
+        }
+
+        private String switched(NamespaceApi api, ConfigItem item, boolean enabled) {
+            TextEditRequest.Flags edit = new TextEditRequest.Flags(List.of("flags", flag, "state"),
+                    enabled ? "\"ENABLED\"" : "\"DISABLED\"");
+            return api
+                    .ask(api.post("/configs/{item}/text-edits", item.name()).readOnly().body(
+                            new TextEditRequest(item.format(), item.content(), null, null, edit)), EditedText.class)
+                    .content();
         }
     }
 

@@ -17,7 +17,7 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads and writes the JSON of flags as maps, lists and scalars. Edits keep the rest of a document's text. */
+/** Reads and writes the JSON of flags as maps, lists and scalars. */
 public final class FlagJson {
     static final int MAX_DEPTH = 50;
 
@@ -105,66 +105,5 @@ public final class FlagJson {
             body = "\n" + inner + String.join(",\n" + inner, parts) + "\n" + indent;
         }
         return value instanceof Map ? "{" + body + "}" : "[" + body + "]";
-    }
-
-    /**
-     * Adds, replaces or removes a field.
-     *
-     * @param json valid JSON, in which the field's parent is an object or a list
-     * @param value null removes the field
-     * @param path the names or indexes that lead to the field
-     */
-    public static String with(String json, @Nullable Object value, String... path) {
-        try (JsonParser parser = MAPPER.createParser(json)) {
-            parser.nextToken();
-            int previousEnd = 0;
-            for (String name : path) {
-                previousEnd = seek(parser, name);
-            }
-            String indent = "  ".repeat(path.length);
-            String before = json.substring(0, previousEnd);
-            boolean first = before.endsWith("{") || before.endsWith("[");
-            int start = (int) parser.currentTokenLocation().getCharOffset();
-            if (parser.currentToken().isStructEnd()) {
-                String label = parser.hasToken(JsonToken.END_ARRAY) ? "" : compact(path[path.length - 1]) + ": ";
-                return value == null
-                        ? json
-                        : before + (first ? "\n" : ",\n") + indent + label
-                                + pretty(value, indent) + "\n" + indent.substring(2) + json.substring(start);
-            }
-            String after = json.substring(skipValue(parser));
-            return value == null
-                    ? before + (first ? after.replaceFirst("\\A\\s*,", "") : after)
-                    : json.substring(0, start) + pretty(value, indent) + after;
-        }
-    }
-
-    /** Moves to the value of a field, or to the end of its parent. Returns where the preceding value or brace ends. */
-    private static int seek(JsonParser parser, String name) {
-        int end = (int) parser.currentTokenLocation().getCharOffset() + 1;
-        if (parser.hasToken(JsonToken.START_ARRAY)) {
-            for (int left = Integer.parseInt(name); parser.nextToken() != JsonToken.END_ARRAY && left > 0; left--) {
-                end = skipValue(parser);
-            }
-            return end;
-        }
-        if (!parser.hasToken(JsonToken.START_OBJECT)) {
-            throw new IllegalArgumentException("the parent of " + name + " is no object");
-        }
-        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-            boolean found = parser.currentName().equals(name);
-            parser.nextToken();
-            if (found) {
-                break;
-            }
-            end = skipValue(parser);
-        }
-        return end;
-    }
-
-    private static int skipValue(JsonParser parser) {
-        parser.skipChildren();
-        parser.finishToken();
-        return (int) parser.currentLocation().getCharOffset();
     }
 }

@@ -26,8 +26,8 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
- * Reads YAML as JSON values with their positions. As in flagd, {@code on} and {@code off} are strings. SnakeYAML's own tree
- * would make them booleans, and has no positions for aliases.
+ * Reads YAML as JSON values . As in flagd, {@code on} and {@code off} are strings. SnakeYAML's own tree
+ * would make them booleans.
  */
 final class YamlTree {
 
@@ -44,21 +44,12 @@ final class YamlTree {
     /**
      * A scalar, an alias or a collection.
      *
-     * @param end in code points, like {@link #start}
      * @param children of a mapping, keys and values in turn; none of an alias
      * @param size in characters, with aliases expanded
      * @param target what an alias refers to
      */
-    record Node(NodeEvent event, @Nullable Object value, int end, List<Node> children, long size, int height,
+    private record Node(NodeEvent event, @Nullable Object value, List<Node> children, long size, int height,
             @Nullable Node target) {
-
-        int start() {
-            return event.getStartMark().getIndex();
-        }
-
-        boolean isBlock() {
-            return event instanceof CollectionStartEvent collection && !collection.isFlow();
-        }
 
         boolean isMergeKey() {
             return event instanceof ScalarEvent scalar && scalar.isPlain() && "<<".equals(value);
@@ -75,9 +66,9 @@ final class YamlTree {
     }
 
     /** @throws IllegalArgumentException unless the text is one mapping */
-    static Node read(String text) {
+    static @Nullable Object read(String text) {
         try {
-            return new YamlTree(text).document();
+            return new YamlTree(text).document().value;
         } catch (YAMLException | NumberFormatException e) {
             throw new IllegalArgumentException("neither JSON nor YAML", e);
         }
@@ -102,10 +93,9 @@ final class YamlTree {
 
     private Node node(int depth) {
         NodeEvent event = (NodeEvent) parser.getEvent();
-        int end = event.getEndMark().getIndex();
         Node node;
         if (event instanceof ScalarEvent scalar) {
-            node = new Node(event, scalar(scalar), end, List.of(), scalar.getValue().length() + 1L, 0, null);
+            node = new Node(event, scalar(scalar), List.of(), scalar.getValue().length() + 1L, 0, null);
         } else if (event instanceof CollectionStartEvent collection) {
             checkDepth(depth + 1, event);
             node = collection(collection, depth + 1);
@@ -115,7 +105,7 @@ final class YamlTree {
                 throw invalid("an alias without an anchor before it", event);
             }
             checkDepth(depth + target.height, event);
-            node = new Node(event, target.value, end, List.of(), target.size, target.height, target);
+            node = new Node(event, target.value, List.of(), target.size, target.height, target);
         }
         if (node.anchor() != null) {
             anchors.put(node.anchor(), node);
@@ -138,10 +128,10 @@ final class YamlTree {
                 throw invalid("aliases that expand to more than " + MAX_CHARACTERS + " characters", child.event);
             }
         }
-        int closed = parser.getEvent().getEndMark().getIndex();
+        parser.getEvent();
         return new Node(event,
                 event.is(Event.ID.MappingStart) ? mapping(children) : children.stream().map(Node::value).toList(),
-                event.isFlow() ? closed : children.get(children.size() - 1).end, children, size, height + 1, null);
+                children, size, height + 1, null);
     }
 
     /** Returns a node with the value that it has below an operator. */
@@ -156,7 +146,7 @@ final class YamlTree {
         } else if (source.event instanceof ScalarEvent scalar && Coercion.staysText(operator, scalar.getValue())) {
             value = scalar.getValue();
         }
-        return new Node(node.event, value, node.end, children, node.size, node.height, node.target);
+        return new Node(node.event, value, children, node.size, node.height, node.target);
     }
 
     private static Map<String, @Nullable Object> mapping(List<Node> children) {

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class FlagDocumentTest {
 
@@ -35,9 +33,7 @@ class FlagDocumentTest {
                 {"flags": {"f": {"state": "ENABLED", "variants": {"true": 0.50, "false": 1.10}, "targeting": %s}}}"""
                 .formatted(rule);
         String rewritten = FlagJson.pretty(FlagDocument.read(text).fields());
-        String switched = FlagDocument.read(text).with("DISABLED", "flags", "f", "state");
 
-        assertThat(switched).isEqualTo(text.replace("ENABLED", "DISABLED"));
         for (String set : List.of(text, "# YAML\n" + text, rewritten)) {
             Flag flag = FlagSet.parse(set).flags().get("f");
             assertThat(flag.evaluate(name -> FlagJson.read(matching), InstantSource.system()).value()).isEqualTo(0.5);
@@ -52,51 +48,6 @@ class FlagDocumentTest {
         assertThat(FlagDocument.read(yaml).fields()).isEqualTo(FlagJson
                 .read("""
                 {"on": ["off", "NO", true, null, "1", "2", 1000, 31, 8, -1000.0, 9007199254740993, "1.2.3", "12:30"], "7": "x"}"""));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            flags: # 😀~  a:~    state:  'E' # x~~# y     | flags: # 😀~  a:~    state:  'D' # x~~# y
-            flags:~- {key: b}~- state: E # x~  key: a~   | flags:~- {key: b}~- state: D # x~  key: a~
-            flags:~  a:~    state: >-~      E~    v: 1   | flags:~  a:~    state: D~    v: 1
-            flags:~  a:~    state:~    v: 1 # x          | flags:~  a:~    state: D~    v: 1 # x
-            flags:~  a: &a {state: E}~  b: *a # x        | flags:~  a: &a {state: D}~  b: {state: E} # x
-            flags:~  b: &b {state: E}~  a: *b # x        | flags:~  b: &b {state: E}~  a: {state: D} # x
-            flags: {a: {state: &s E}, b: {state: *s}}    | flags: {a: {state: &s D}, b: {state: E}}
-            flags: {b: &b {state: E}, a: {<<: *b}}       | flags: {b: &b {state: E}, a: {<<: *b, state: D}}
-            flags:~ a: &a~  state: E~ b:~  <<: *a # x~   | flags:~ a: &a~  state: D~ b:~  <<: *a # x~  state: E~
-            {"flags":[{"key":"b"},~{"state" :"E","key":"a"}]} | {"flags":[{"key":"b"},~{"state" :"D","key":"a"}]}
-            """)
-    void switchesOneFlagAndKeepsTheRestOfTheText(String before, String after) {
-        for (String newline : List.of("\n", "\r\n")) {
-            assertThat(FlagDocument.read(before.replace("~", newline)).with("D", "flags", "a", "state"))
-                    .isEqualTo(after.replace("~", newline));
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"flags: # kept\n  a:\n    v: 1\n  b:\n    v:\n    - 2\n",
-            "flags: # kept\n- key: a\n  v: |\n    text\n- key: b\n  v: 2", "flags: {a: {v: 1}, b: {v: 2}} # kept",
-            "{\"flags\": [{\"key\": \"a\"}, {\"key\": \"b\"}], \"kept\": 1}"})
-    void addsReplacesAndRemovesFlags(String text) {
-        Object flag = Map.of("v", Map.of("on", List.of("1", 1.5, "a: b\n\u0085")));
-        for (String key : List.of("a", "b", "c/d")) {
-            String edited = FlagDocument.read(text).with(flag, "flags", key);
-            assertThat(FlagDocument.read(edited).flags()).containsEntry(key, flag).containsKeys("a", "b");
-
-            for (String removed : FlagDocument.read(edited).flags().keySet()) {
-                edited = FlagDocument.read(edited).with(null, "flags", removed);
-                assertThat(FlagDocument.read(edited).flags()).doesNotContainKey(removed);
-            }
-            assertThat(edited).contains("kept");
-            assertThat(FlagDocument.read(edited).isList()).isEqualTo(text.contains("key"));
-        }
-    }
-
-    @Test
-    void removesAFlagThatAnotherRefersTo() {
-        assertThat(FlagDocument.read("flags:\n a: &a {v: 1}\n b: *a").with(null, "flags", "a"))
-                .isEqualTo("flags:\n  b:\n    v: 1\n");
     }
 
     @ParameterizedTest

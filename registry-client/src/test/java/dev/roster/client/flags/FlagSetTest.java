@@ -102,7 +102,7 @@ class FlagSetTest {
 
         assertThat(evaluate(text, "f").errorCode()).isEqualTo("PARSE_ERROR");
         assertThat(evaluate(text, "other").value()).isEqualTo(1.0);
-        assertThat(evaluate(FlagJson.with(text, "DISABLED", "flags", "f", "state"), "f"))
+        assertThat(evaluate(set(text, "DISABLED", "flags", "f", "state"), "f"))
                 .isEqualTo(FlagResult.of(null, null, "DISABLED"));
     }
 
@@ -142,20 +142,8 @@ class FlagSetTest {
         String text = with("targeting", "{'if':[{'$ref':'adult'},'on']}");
 
         assertThat(Stream.of(18, 21)
-                .map(age -> FlagJson.with(text, json("{'adult':{'>':[{'var':'age'}," + age + "]}}"), "$evaluators"))
+                .map(age -> set(text, json("{'adult':{'>':[{'var':'age'}," + age + "]}}"), "$evaluators"))
                 .map(set -> FlagSet.parse(set).flags().get("f").fingerprint())).doesNotHaveDuplicates();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 40_000})
-    void editsKeepTheRestOfTheText(int padding) {
-        String head = "{\"😀\":\"" + "x".repeat(padding) + "\",\r\n\"o\": {";
-        String text = head + " \"a\" : 1, \"b\":\"\\\"\" }}";
-
-        assertThat(FlagJson.with(text, true, "o", "b")).isEqualTo(head + " \"a\" : 1, \"b\":true }}");
-        assertThat(FlagJson.with(text, null, "o", "a")).isEqualTo(head + " \"b\":\"\\\"\" }}");
-        assertThat(FlagJson.with(text, null, "o", "b")).isEqualTo(head + " \"a\" : 1 }}");
-        assertThat(FlagJson.with(text, 2, "o", "c")).endsWith("\",\n    \"c\": 2\n  }}");
     }
 
     private static List<Integer> usersAt(int percent) {
@@ -172,10 +160,20 @@ class FlagSetTest {
     }
 
     private static String with(String field, String value) {
-        return FlagJson.with("""
+        return set("""
                 {"flags": {"f": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "off"},
                   "other": {"state": "ENABLED", "variants": {"all": 1, "half": 0.5}, "defaultVariant": "all"}}}""",
                 json(value), "flags", "f", field);
+    }
+
+    private static String set(String text, Object value, String... path) {
+        Object root = FlagJson.read(text);
+        Map<String, Object> parent = FlagJson.fields(root);
+        for (int i = 0; i < path.length - 1; i++) {
+            parent = FlagJson.fields(parent.get(path[i]));
+        }
+        parent.put(path[path.length - 1], value);
+        return FlagJson.compact(root);
     }
 
     private static Object json(String text) {

@@ -86,7 +86,7 @@ class FlagPagesTest extends ConsoleTest {
         press("Review change…", Map.of("defaultVariant", "on"));
         confirm();
 
-        assertThat(content()).isEqualTo(FlagJson.with(SET, "on", "flags", "banner", "defaultVariant"));
+        assertThat(content()).isEqualTo(SET.replace("Variant\": \"off", "Variant\": \"on"));
     }
 
     @Test
@@ -142,7 +142,7 @@ class FlagPagesTest extends ConsoleTest {
     @Test
     void doesNotOverwriteAConcurrentChangeOfTheFlag() {
         reviewBeta();
-        store(FlagJson.with(OFF, "on", "flags", "shop.cart", "defaultVariant"));
+        store(OFF.replace("Variant\": \"off", "Variant\": \"on"));
 
         confirm();
 

@@ -1,14 +1,14 @@
 package dev.roster.server.config.model;
 
-import dev.roster.client.flags.FlagJson;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.edit.PropertyEdits;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.rollout.flags.FlagTexts;
 import dev.roster.server.security.Caller;
-import java.util.Map;
+import java.util.List;
 import java.util.Random;
 
 /** Writes random documents as users do. Every password and every text of a gray release is new, so that it can be traced. */
@@ -95,7 +95,8 @@ final class RandomTexts {
     Publication staged(Caller user, ItemKey item) {
         Publication next = next(user, item);
         return next.format() == DocumentFormat.JSON
-                ? next.with(FlagJson.with(next.content(), Map.of("note", "gray-" + ++last + "-x"), "metadata"))
+                ? next.with(FlagTexts.edit(next.format(), next.content(), List.of("metadata"),
+                        "{\"note\": \"gray-" + ++last + "-x\"}"))
                 : next.with("# gray-" + ++last + "-x\n" + next.content());
     }
 }

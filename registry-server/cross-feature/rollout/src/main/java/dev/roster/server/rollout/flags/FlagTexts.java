@@ -3,7 +3,11 @@ package dev.roster.server.rollout.flags;
 import dev.roster.client.flags.FlagDocument;
 import dev.roster.client.flags.FlagJson;
 import dev.roster.client.flags.FlagSet;
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.check.KilledFlags;
+import dev.roster.server.config.edit.LineMerge;
+import dev.roster.server.config.edit.TreeEdits;
+import dev.roster.server.config.format.DocumentFormat;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Switches and reverts flags in the text of their set, also of one that is invalid. */
-enum FlagTexts implements KilledFlags {
+/** Switches, edits and reverts flags in the text of their set, also of one that is invalid. */
+public enum FlagTexts implements KilledFlags {
     INSTANCE;
 
     /** A flag's rules and variants only make sense as a whole, so a revert looks no deeper than its fields. */
@@ -42,7 +46,7 @@ enum FlagTexts implements KilledFlags {
     public String disable(String content, Collection<String> flags) {
         Map<List<String>, Optional<Object>> edits = new LinkedHashMap<>();
         flags.forEach(flag -> edits.put(List.of("flags", flag, "state"), Optional.of(DISABLED)));
-        return edits.isEmpty() ? content : FlagDocument.read(content).with(edits);
+        return with(content, edits);
     }
 
     @Override
@@ -60,26 +64,99 @@ enum FlagTexts implements KilledFlags {
             return disable(next, flags);
         }
         missing.forEach(flag -> all.put(flag, FlagJson.fields(from.get("flags")).get(flag)));
-        String text = FlagDocument.read(to.isEmpty() ? "{}\n" : next).with(all, "flags");
+        String text = with(to.isEmpty() ? "{}\n" : next, all, List.of("flags"));
         if (from.containsKey(EVALUATORS)
                 && missing.stream().anyMatch(flag -> FlagJson.compact(all.get(flag)).contains("$ref"))) {
             Map<String, @Nullable Object> evaluators = new LinkedHashMap<>(FlagJson.fields(from.get(EVALUATORS)));
             evaluators.putAll(FlagJson.fields(to.get(EVALUATORS)));
-            text = FlagDocument.read(text).with(evaluators, EVALUATORS);
+            text = with(text, evaluators, List.of(EVALUATORS));
         }
         return disable(text, flags);
     }
 
     static String enable(String content, String flag) {
-        return FlagDocument.read(content).with("ENABLED", "flags", flag, "state");
+        return with(content, "ENABLED", List.of("flags", flag, "state"));
     }
 
+    /**
+     * Returns the text with a field added or replaced, or removed if its JSON is null. Paths treat {@code flags} as an object,
+     * even where it is written as a list.
+     *
+     * @throws InvalidArgumentException if an argument cannot be read
+     */
+    public static String edit(DocumentFormat format, String content, List<String> path, @Nullable String json) {
+        if (path.isEmpty() || path.size() > DEPTH || path.stream().anyMatch(Objects::isNull)) {
+            throw new InvalidArgumentException("flags.path", path, "1 to " + DEPTH + " keys");
+        }
+        if ((format != DocumentFormat.JSON && format != DocumentFormat.YAML) || format.check(content).isPresent()
+                || read(content).isEmpty()) {
+            throw new InvalidArgumentException("content", null, "JSON or YAML in flagd's format");
+        }
+        try {
+            return with(content, json == null ? null : FlagJson.read(json), path);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentException("flags.json", e.getMessage(), "a JSON value");
+        }
+    }
+
+    private static String with(String content, @Nullable Object value, List<String> path) {
+        return with(content, Map.of(path, Optional.ofNullable(value)));
+    }
+
+    private static String with(String content, Map<List<String>, Optional<Object>> edits) {
+        return edits.isEmpty() ? content : write(content, edited(FlagDocument.read(content).fields(), edits));
+    }
+
+    /** Copies the objects on each path, which aliases may share. */
+    private static Map<String, @Nullable Object> edited(Map<String, @Nullable Object> fields,
+            Map<List<String>, Optional<Object>> edits) {
+        Map<String, @Nullable Object> root = new LinkedHashMap<>(fields);
+        edits.forEach((path, value) -> {
+            Map<String, @Nullable Object> parent = root;
+            for (String name : path.subList(0, path.size() - 1)) {
+                Map<String, @Nullable Object> copy = new LinkedHashMap<>(FlagJson.fields(parent.get(name)));
+                parent.put(name, copy);
+                parent = copy;
+            }
+            parent.compute(path.getLast(), (_, _) -> value.orElse(null));
+        });
+        return root;
+    }
+
+    private static String write(String content, Map<String, @Nullable Object> fields) {
+        FlagDocument form = FlagDocument.read(content);
+        return TreeEdits.edit(content, asWritten(form, fields), text -> {
+            FlagDocument read = text.equals(content) ? form : FlagDocument.read(text);
+            return asWritten(read, read.fields());
+        }, form.isYaml() ? null : FlagJson::pretty);
+    }
+
+    private static Map<String, @Nullable Object> asWritten(FlagDocument form, Map<String, @Nullable Object> fields) {
+        Map<String, @Nullable Object> root = new LinkedHashMap<>(fields);
+        if (form.isList()) {
+            Map<String, @Nullable Object> flags = FlagJson.fields(fields.get("flags"));
+            root.replace("flags", Stream.concat(form.flags().keySet().stream(), flags.keySet().stream()).distinct()
+                    .filter(flags::containsKey).map(key -> {
+                        Map<String, @Nullable Object> element = new LinkedHashMap<>(Map.of("key", key));
+                        element.putAll(FlagJson.fields(flags.get(key)));
+                        return element;
+                    }).toList());
+        }
+        return root;
+    }
+
+    /** Starts from the merged lines, which bring back comments and order, and corrects the values that they get wrong. */
     static Optional<String> revert(String before, String after, String current, Predicate<String> overwrites) {
         Map<List<String>, Optional<Object>> edits = new LinkedHashMap<>();
-        return read(before).flatMap(old -> read(after).flatMap(changed -> read(current).map(now -> {
-            collect(List.of(), old, changed, now, overwrites, edits);
-            return FlagDocument.read(current).with(edits);
-        })));
+        LineMerge lines = LineMerge.of(after, before, current, (_, own) -> own);
+        return read(before)
+                .flatMap(old -> read(after).filter(changed -> !changed.equals(old) || lines.collisions() == 0)
+                        .flatMap(changed -> read(current).map(now -> {
+                            collect(List.of(), old, changed, now, overwrites, edits);
+                            boolean usable = read(lines.text()).isPresent()
+                                    && FlagDocument.read(lines.text()).isYaml() == FlagDocument.read(current).isYaml();
+                            return write(usable ? lines.text() : current, edited(now, edits));
+                        })));
     }
 
     private static void collect(List<String> path, @Nullable Object before, @Nullable Object after,

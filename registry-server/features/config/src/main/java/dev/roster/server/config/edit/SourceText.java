@@ -134,7 +134,7 @@ record SourceText(String text) {
     }
 
     /** Applies splices; those at one offset in their order. Removals may overlap. */
-    private String apply(List<Splice> splices) {
+    String apply(List<Splice> splices) {
         List<Splice> sorted = new ArrayList<>(splices);
         sorted.sort(Comparator.comparingInt(Splice::start));
         StringBuilder result = new StringBuilder(text.length());

@@ -45,7 +45,7 @@ public final class ValueReplacement {
      */
     private record Value(int start, int end, Style style, String text, String written) {}
 
-    /** @param places the first of the places where it was replaced */
+    /** The new text, with the number of replacements and the first of their places. */
     public record Result(String content, int count, List<Place> places) {}
 
     /** Where a replaced value stood, with what its line has to the left and the right of it. */
@@ -68,7 +68,11 @@ public final class ValueReplacement {
                 + Pattern.quote(value) + ")" + after);
     }
 
-    /** @throws PropertyEditException if the text cannot be read, or anything else would change */
+    /**
+    * Replaces in a document.
+    *
+    * @throws PropertyEditException if it cannot be read, or anything else would change
+    */
     public Result in(String content) {
         List<Value> values = values(content);
         List<Value> hits = values.stream().filter(one -> matches(one.written).findAny().isPresent()).toList();
@@ -80,9 +84,8 @@ public final class ValueReplacement {
         SourceText source = new SourceText(content);
         List<String> names = names(content);
         String result = Stream.of(false, true)
-                .map(anew -> source.with(
-                        hits.stream().map(hit -> new Splice(hit.start, hit.end, write(content, hit, anew))).toList())
-                        .text())
+                .map(anew -> source.apply(
+                        hits.stream().map(hit -> new Splice(hit.start, hit.end, write(content, hit, anew))).toList()))
                 .filter(text -> isExact(text, names, values)).findFirst()
                 .orElseThrow(() -> new PropertyEditException(Reason.LAYOUT, ""));
         LineIndex lines = new LineIndex(content);

@@ -156,6 +156,17 @@ final class YamlEditor implements SyntaxEditor {
         return Edit.together(edits);
     }
 
+    /** Replaces the value of an entry, whose name may be ambiguous. */
+    List<Edit> overwrite(Entry entry, boolean inFlow, NewValue value) {
+        return overwrite(new Place("", entry, inFlow, List.of()), value);
+    }
+
+    /** Adds the children of a value to the mapping or list of an entry, or to the document. */
+    List<Edit> add(@Nullable Entry parent, boolean inFlow, NewValue value) {
+        return insert(
+                new Insertion(parent == null ? null : new Place("", parent, inFlow, List.of()), null, value, value));
+    }
+
     @SuppressWarnings("MixedMutabilityReturnType")
     private List<Edit> overwrite(Place place, NewValue value) {
         SourceNode old = place.value();

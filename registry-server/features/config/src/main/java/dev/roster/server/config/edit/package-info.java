@@ -7,6 +7,10 @@
  * have changed and the keys have the intended order. That is checked for each set of activation conditions, together with which of
  * them wins, so it holds for every combination of profiles.
  *
+ * <p>{@link dev.roster.server.config.edit.DraftMerge} marks what that merge would drop,
+ * {@link dev.roster.server.config.edit.ValueReplacement} replaces within values, and
+ * {@link dev.roster.server.config.edit.TreeEdits} edits flag sets, which their own reader checks.
+ *
  * <p>A value from an alias or merge key is overridden where it is used, but cannot be deleted there, and an inherited
  * list cannot be changed. Deleting a list element is rejected if a later one is a secret, which is encrypted for its
  * index. A comment directly after {@code #---} is rejected, because it would join two documents.
