@@ -12042,7 +12042,7 @@ components:
         column: {type: integer, format: int32, description: From 1}
         problem: {type: string, description: What is surprising}
         expected: {type: string, description: How to write it unambiguously}
-    ConfigFileListDocument:
+    ConfigFileDocument:
       type: object
       required: [entry, item, format, content]
       properties:
@@ -12054,7 +12054,7 @@ components:
       type: object
       required: [documents, rest]
       properties:
-        documents: {type: array, items: {$ref: '#/components/schemas/ConfigFileListDocument'}}
+        documents: {type: array, items: {$ref: '#/components/schemas/ConfigFileDocument'}}
         rest: {type: array, items: {$ref: '#/components/schemas/ConfigImportItem'}, description: The entries that are ignored or cannot be read}
     ConfigImportReportSource: {type: string, enum: [roster, nacos, apollo, consul, files]}
     ConfigImportReport:

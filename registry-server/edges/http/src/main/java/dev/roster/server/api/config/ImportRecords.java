@@ -1,6 +1,7 @@
 package dev.roster.server.api.config;
 
 import dev.roster.api.config.ClientRejection;
+import dev.roster.api.config.ConfigFileDocument;
 import dev.roster.api.config.ConfigFileList;
 import dev.roster.api.config.ConfigImportItem;
 import dev.roster.api.config.ConfigImportReport;
@@ -57,7 +58,7 @@ final class ImportRecords {
 
     static ConfigFileList files(FileDocuments.Reading reading) {
         return new ConfigFileList(
-                reading.documents().stream().map(one -> new ConfigFileList.Document(one.entry(), one.item(),
+                reading.documents().stream().map(one -> new ConfigFileDocument(one.entry(), one.item(),
                         ConfigRecords.format(one.format()), one.content())).toList(),
                 reading.rest().stream().map(item -> item(Map.of(), item)).toList());
     }
