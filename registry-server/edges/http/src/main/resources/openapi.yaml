@@ -12197,7 +12197,7 @@ components:
       required: [content, conflicts, replaced, places]
       properties:
         content: {type: string}
-        conflicts: {type: integer, description: At how many places a merge has left both texts between marker lines}
+        conflicts: {type: integer, format: int32, description: At how many places a merge has left both texts between marker lines}
         replaced: {type: integer, description: How often a value was replaced}
         places:
           type: array
