@@ -133,7 +133,7 @@ public enum FlagTexts implements KilledFlags {
 
     private static Map<String, @Nullable Object> asWritten(FlagDocument form, Map<String, @Nullable Object> fields) {
         Map<String, @Nullable Object> root = new LinkedHashMap<>(fields);
-        if (form.isList()) {
+        if (form.isList() && fields.get("flags") instanceof Map) {
             Map<String, @Nullable Object> flags = FlagJson.fields(fields.get("flags"));
             root.replace("flags", Stream.concat(form.flags().keySet().stream(), flags.keySet().stream()).distinct()
                     .filter(flags::containsKey).map(key -> {
