@@ -37,7 +37,8 @@ public final class DocumentMerge {
         this.source = source;
         this.target = target;
         LineMerge lines = base.format == target.format && source.format == target.format
-                ? LineMerge.of(base.content, source.content, target.content, (_, own) -> own)
+                ? LineMerge.of(base.content, source.content, target.content, (_, own) -> own,
+                        PropertyEdits.supports(target.format))
                 : null;
         this.merged = lines == null ? null : read(lines.text());
         this.collides = merged == null || lines == null || lines.collisions() > 0;
@@ -120,9 +121,13 @@ public final class DocumentMerge {
         Set<MapKey> moved = new HashSet<>();
         var moves = source.order().movedFrom(base.order());
         moves.forEach((group, keys) -> {
-            if (!target.order().agrees(source.order(), group) && (target.order().agrees(base.order(), group)
-                    || reorders.test(SettingsText.withConditions(group.parent(),
-                            Objects.requireNonNullElse(group.conditions(), Map.of()))))) {
+            boolean follows = target.order().agrees(source.order(), group);
+            boolean isContested = follows
+                    ? target.order().respells(base.order(), group)
+                    : !target.order().agrees(base.order(), group);
+            String map = SettingsText.withConditions(group.parent(),
+                    Objects.requireNonNullElse(group.conditions(), Map.of()));
+            if ((!isContested || reorders.test(map)) && !follows) {
                 moved.addAll(keys);
             }
         });

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,14 +47,14 @@ final class KeyOrder {
     /** Keys that are written in several places. They move when one of their properties comes or goes. */
     private final Set<MapKey> scattered = new HashSet<>();
 
-    /** @param repeated the settings that several documents with the same conditions have */
-    KeyOrder(Map<Slot, Setting> settings, Set<Slot> repeated) {
-        repeated.forEach(slot -> scattered.addAll(keysOf(slot, Objects.requireNonNull(settings.get(slot)))));
-        settings.entrySet().stream().sorted(Comparator.comparingInt(one -> -one.getValue().document())).forEach(one -> {
-            add(new MapKey(new Group(null, one.getKey().identity()), one.getKey().conditions().toString()),
-                    one.getValue());
-            keysOf(one.getKey(), one.getValue()).forEach(key -> add(key, one.getValue()));
-        });
+    /** A setting that is repeated under the same conditions has its place in a map from its first document. */
+    KeyOrder(Map<Slot, Setting> winning, Map<Slot, Setting> first) {
+        Comparator<Map.Entry<Slot, Setting>> laterFirst = Comparator.comparingInt(one -> -one.getValue().document());
+        winning.entrySet().stream().sorted(laterFirst).forEach(one -> add(
+                new MapKey(new Group(null, one.getKey().identity()), one.getKey().conditions().toString()),
+                one.getValue()));
+        first.entrySet().stream().sorted(laterFirst)
+                .forEach(one -> keysOf(one.getKey(), one.getValue()).forEach(key -> add(key, one.getValue())));
     }
 
     /** Returns the keys that lead to a setting, outermost first. */
@@ -104,6 +105,13 @@ final class KeyOrder {
     /** Returns whether the keys of a group that another text has too are in the same order there. */
     boolean agrees(KeyOrder other, Group group) {
         return other.isOrdered(keys(group, key -> isWhole(key) && other.isWhole(key)));
+    }
+
+    /** Returns whether a group has a key that another text spells otherwise. */
+    boolean respells(KeyOrder other, Group group) {
+        Set<String> lost = other.keys(group, key -> !has(key)).stream().map(key -> Setting.identity(key.name))
+                .collect(Collectors.toSet());
+        return !keys(group, key -> lost.contains(Setting.identity(key.name))).isEmpty();
     }
 
     /** Returns, by group, the keys that have to move to give another text this order. */

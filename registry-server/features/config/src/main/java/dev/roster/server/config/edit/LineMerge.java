@@ -30,6 +30,11 @@ public record LineMerge(String text, int collisions) {
      * @param collide is given the source's and the target's lines of a collision, and returns those of the result
      */
     public static LineMerge of(String base, String source, String target, BinaryOperator<String> collide) {
+        return of(base, source, target, collide, false);
+    }
+
+    /** @param joins whether lines that both sides insert at one place follow each other, the target's first */
+    static LineMerge of(String base, String source, String target, BinaryOperator<String> collide, boolean joins) {
         String newline = newline(base).equals(newline(source)) ? newline(target) : newline(source);
         RawText old = lines(base, newline);
         Side one = new Side(old, lines(source, newline));
@@ -49,6 +54,10 @@ public record LineMerge(String text, int collisions) {
             String before = old.getString(start, end, false);
             String first = one.lines.getString(oneFrom, end + one.shift, false);
             String second = other.lines.getString(otherFrom, end + other.shift, false);
+            if (joins && before.isEmpty()) {
+                text.append(second).append(second.contains(first) ? "" : first);
+                continue;
+            }
             boolean collides = !first.equals(before) && !second.equals(before) && !first.equals(second);
             collisions += collides ? 1 : 0;
             text.append(collides ? collide.apply(first, second) : first.equals(before) ? second : first);

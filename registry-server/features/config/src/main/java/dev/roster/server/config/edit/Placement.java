@@ -43,7 +43,7 @@ final class Placement {
     }
 
     Place of(Slot slot, SettingsText model) {
-        Setting setting = Objects.requireNonNull(model.get(slot));
+        Setting setting = Objects.requireNonNull(model.first(slot));
         MapKey key = KeyOrder.keysOf(slot, setting).stream().filter(one -> !text.order().has(one)).findFirst()
                 .orElse(null);
         Neighbors beside = key == null

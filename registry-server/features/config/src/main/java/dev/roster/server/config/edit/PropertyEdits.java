@@ -226,9 +226,6 @@ public final class PropertyEdits {
         int document = resolve(number, name);
         String written = spelling(document, name);
         String asked = assigned.getOrDefault(new Assigned(document, written), name);
-        if (!asked.equals(name)) {
-            return asked.equals(written) ? this : respell(document, written, asked);
-        }
         if (!has(values(document), written)) {
             throw new PropertyEditException(Reason.MISSING, name);
         }
@@ -237,11 +234,17 @@ public final class PropertyEdits {
         if (!lost.isEmpty()) {
             throw new PropertyEditException(Reason.SHARED, name, lost);
         }
-        PropertyEdits result = remove(document, written);
-        // The value of an earlier document would take its place.
-        int earlier = result.resolve(number, name);
-        return number == WINNING && PropertyNames.elements(name).isEmpty() && earlier < document
-                && has(result.values(earlier), result.spelling(earlier, name)) ? result.delete(number, name) : result;
+        PropertyEdits result = asked.equals(name)
+                ? remove(document, written)
+                : asked.equals(written) ? this : respell(document, written, asked);
+        // What earlier documents have would take its place.
+        for (int earlier = document - 1; earlier >= 0 && number == WINNING
+                && PropertyNames.elements(name).isEmpty(); earlier--) {
+            if (conditions(earlier).equals(conditions(0)) && has(values(earlier), spelling(earlier, name))) {
+                result = result.remove(earlier, spelling(earlier, name));
+            }
+        }
+        return result;
     }
 
     private PropertyEdits respell(int document, String old, String name) {

@@ -72,13 +72,22 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
     }
 
     private SettingsText checked(SettingsText result) {
-        wrong(result).stream().findFirst().ifPresent(slot -> {
-            throw new PropertyEditException(Reason.LAYOUT, result.nameOf(slot, wanted(slot)));
-        });
+        Stream.concat(wrong(result).stream(), taken.keySet().stream().filter(slot -> !hidesAlike(result, slot)))
+                .findFirst().ifPresent(slot -> {
+                    throw new PropertyEditException(Reason.LAYOUT, result.nameOf(slot, wanted(slot)));
+                });
         result.order().disorder(target.order(), source.order(), moved).ifPresent(group -> {
             throw new PropertyEditException(Reason.ORDER, group.parent());
         });
         return result;
+    }
+
+    /** An overridden value still gives a map its key, in its spelling and at its place. An undo must bring back an override as such. */
+    private boolean hidesAlike(SettingsText result, Slot slot) {
+        Setting hidden = result.first(slot);
+        return hidden == null || (Stream.of(wanted(slot).first(slot), wanted(slot).get(slot))
+                .anyMatch(one -> one != null && one.name().equals(hidden.name()))
+                && (base == null || !source.overrides(target, slot) || result.repeated().contains(slot)));
     }
 
     private SettingsText wanted(Slot slot) {
@@ -200,19 +209,19 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
         for (Slot slot : slots) {
             SettingsText from = wanted(slot);
             Setting setting = setting(slot);
-            // An undo brings back an override as such.
-            boolean overrides = asWritten && base != null && from.overrides(text, slot) && !text.agrees(from, slot);
-            Setting old = overrides ? null : text.get(slot);
+            Setting old = text.get(slot);
             boolean isPlacedBySource = Optional.ofNullable(source.get(slot))
                     .filter(one -> one.name().equals(setting.name())).isPresent();
-            Placement.Place place = overrides
-                    ? new Placement.Place(-1, null, false)
-                    : placement.of(slot, isPlacedBySource ? source : from);
+            Placement.Place place = placement.of(slot, isPlacedBySource ? source : from);
             SyntaxEditor theirs = from.edits().editor(setting.document(), "");
             SyntaxEditor ours = text.edits().editor(old == null ? 0 : old.document(), "");
             boolean literally = asWritten && from.format == text.format;
             for (var unit : units(text, slot, old, literally).entrySet()) {
                 String name = unit.getKey();
+                if (asWritten && !literally && old != null && Objects.toString(ours.literal(name)).startsWith("*")) {
+                    // The alias may follow its anchor.
+                    continue;
+                }
                 if (literally && !theirs.defines(name)) {
                     if (old != null && ours.defines(name) && ours.mayInherit(name) && name.equals(setting.name())) {
                         inherited.add(slot);

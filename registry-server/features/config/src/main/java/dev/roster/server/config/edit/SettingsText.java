@@ -35,6 +35,7 @@ public final class SettingsText {
     private final Map<Slot, Setting> settings = new LinkedHashMap<>();
     /** What would apply without the last of several documents that have a setting. */
     private final Map<Slot, Setting> overridden = new HashMap<>();
+    private final Map<Slot, Setting> first = new LinkedHashMap<>();
     private @Nullable KeyOrder order;
 
     /** @param settings by relaxed name, without the conditions */
@@ -70,6 +71,7 @@ public final class SettingsText {
         documents.forEach(document -> document.settings
                 .forEach((identity, setting) -> {
                     Slot slot = new Slot(document.conditions, identity);
+                    first.putIfAbsent(slot, setting);
                     Optional.ofNullable(settings.put(slot, setting))
                             .ifPresent(earlier -> overridden.put(slot, earlier));
                 }));
@@ -120,6 +122,12 @@ public final class SettingsText {
         return format.duplicateKeys(content, false).size();
     }
 
+    /** Returns how the first document that has a setting writes it. */
+    @Nullable
+    Setting first(Slot slot) {
+        return first.get(slot);
+    }
+
     /** Returns the settings that several documents with the same conditions have. */
     Set<Slot> repeated() {
         return overridden.keySet();
@@ -139,7 +147,7 @@ public final class SettingsText {
 
     KeyOrder order() {
         if (order == null) {
-            order = new KeyOrder(settings, repeated());
+            order = new KeyOrder(settings, first);
         }
         return order;
     }

@@ -71,6 +71,11 @@ final class ModelDocument {
      */
     record Change(String kind, Set<Integer> touched, int parent, Predicate<ModelDocument> apply) {
 
+        /** Returns whether it adds or removes a section. The root has the first id. */
+        boolean isOfSection() {
+            return parent == 1;
+        }
+
         /** Returns whether a later change has another subject. A new layout concerns every line, and a move all its siblings. */
         boolean isApartFrom(Change later) {
             Set<String> kinds = new HashSet<>(List.of(kind, later.kind));
@@ -307,7 +312,7 @@ final class ModelDocument {
 
     /** Returns for each line of a node's entries something that it contains. */
     List<String> wordsBelow(int id) {
-        return Stream.ofNullable(find(id)).flatMap(Node::all).skip(1)
+        return Stream.ofNullable(find(id)).flatMap(Node::all).filter(node -> node.id != id || node.list != null)
                 .flatMap(node -> Stream.concat(
                         Stream.of(node.key, node.comment,
                                 node.value == null ? null : node.value.lines().toList().getLast()),

@@ -98,10 +98,13 @@ class RandomEditsTest extends PromotionFixture {
                 && bad.isApartFrom(later);
         if (!isIndependent) {
             count("dependent", 1);
+            if (expected != null) {
+                undone.addAll(changed(current, new BoundText(expected)));
+            }
             assertThat(undone).containsAll(changed(current, result));
             if (bad.kind().equals("value") && later.kind().equals("value") && bad.touched().equals(later.touched())) {
                 assertThat(changed(current, result)).isEmpty();
-                assertThat(undone.isEmpty() || !undo.conflicts().isEmpty()).as("a conflict").isTrue();
+                assertThat(changed(before, after).isEmpty() || !undo.conflicts().isEmpty()).as("a conflict").isTrue();
             }
             return;
         }
@@ -114,16 +117,20 @@ class RandomEditsTest extends PromotionFixture {
         BoundText wanted = new BoundText(expected);
         for (String profile : ModelDocument.PROFILES) {
             assertThat(result.values(profile)).as(profile).isEqualTo(wanted.values(profile));
-            // Where both changes are at the same place, only the order within each of the two texts is known.
-            assertOrder(result, wanted, before, profile);
-            assertOrder(result, wanted, current, profile);
+            // Where both changes are at the same place, only the order within each of the two texts is known. At the
+            // border of a section not even that, since the section decides.
+            if (!bad.isOfSection() || !(later.isOfSection() || (first.hasOverrides() && later.kind().equals("add")))) {
+                assertOrder(result, wanted, before, profile);
+                assertOrder(result, wanted, current, profile);
+            }
         }
         if (expected.format == third.format) {
             // What is moved or respelled may be written anew, and either of two entries may be the one that has moved.
             List<String> rewritten = switch (bad.kind()) {
                 case "move" -> third.wordsBelow(bad.parent());
                 case "respell" -> third.wordsBelow(Collections.min(bad.touched()));
-                default -> List.of();
+                // An alias whose anchor is overridden, and so not undone, gets the value.
+                default -> first.format != third.format && third.hasOverrides() ? List.of("*a") : List.of();
             };
             List<String> staying = lines(expected.text());
             List<String> all = lines(third.text());
