@@ -56,6 +56,17 @@ class UndoApiTest extends NamespaceTest {
     }
 
     @Test
+    void anAddedLineOfPlainTextThatWasEditedLaterIsAConflict() {
+        admin().publish("orders", "text", "a\n");
+        long set = publishSet("orders", "text", "a\nlimit 0\n");
+        admin().publish("orders", "text", "a\nlimit 1\n");
+
+        assertThat(admin().ok("POST", UNDO, "{'changeSet': " + set + ", 'preview': true}").at("/conflicts/0/reason")
+                .asString())
+                .isEqualTo("changed_again");
+    }
+
+    @Test
     void aConflictIsShownAndNeedsAChoice() {
         admin().publish("orders", "properties", "a=1\nb=1\n");
         long set = publishSet("orders", "properties", "a=2\nb=2\n");

@@ -131,9 +131,11 @@ public final class DocumentMerge {
                 moved.addAll(keys);
             }
         });
-        if (collides && (!PropertyEdits.supports(target.format)
-                || (moves.isEmpty() && source.differences(base).isEmpty()))) {
-            return Optional.of(target.content).filter(_ -> slots.isEmpty() && hasLines());
+        if (collides && !PropertyEdits.supports(target.format)) {
+            return Optional.empty();
+        }
+        if (collides && moves.isEmpty() && source.differences(base).isEmpty()) {
+            return Optional.of(target.content).filter(_ -> hasLines());
         }
         try {
             return Optional.of(new SettingsEditor(target, source, taken, moved, base).edit(merged).content);
