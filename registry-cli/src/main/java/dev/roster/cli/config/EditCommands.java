@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,13 +81,12 @@ final class EditCommands {
                         + ". To create it, add --create.");
             }
             ConfigFormat format = current == null ? ConfigFormat.YAML : current.format();
-            String text = api.ask(api.post("/configs/{item}/property-edits", item).readOnly()
+            ItemProperties result = api.ask(api.post("/configs/{item}/property-edits", item).readOnly()
                     .body(new PropertyEditsRequest(format, current == null ? "" : current.content(), edits)),
-                    ItemProperties.class)
-                    .content();
-            Document next = Document.of(api, item, item, format, Objects.requireNonNull(text), current);
+                    ItemProperties.class);
+            Document next = Document.of(api, item, item, format, Objects.requireNonNull(result.content()), current);
             if (current != null) {
-                edits.forEach(edit -> warnIfOverridden(api, String.valueOf(edit.name())));
+                edits.forEach(edit -> remark(api, edit, result));
             }
             Optional<Published.Version> present = next.present(api);
             if (present.isPresent()) {
@@ -97,9 +97,17 @@ final class EditCommands {
                     publishing.publish(api, List.of(publishing.change(item, next.version(), format, next.text()))));
         }
 
-        private void warnIfOverridden(NamespaceApi api, String name) {
+        private void remark(NamespaceApi api, PropertyEditRequest edit, ItemProperties result) {
+            String name = String.valueOf(edit.name());
             ItemProperties all = api.ask(api.get("/configs/{item}/properties", item).query("q", name),
                     ItemProperties.class);
+            if (edit.value() != null && all.matching() == all.properties().size()
+                    && Stream.concat(all.properties().stream(), result.changes().stream())
+                            .noneMatch(one -> one.name().equals(name))) {
+                api.terminal().err().println(Diagnostic.of(item, Diagnostic.Severity.NOTE,
+                        "The item spells " + name
+                                + " otherwise, and keeps that. To correct it, add --remove with the old spelling."));
+            }
             int edited = document == null ? 0 : document - 1;
             all.properties().stream().filter(one -> one.name().equals(name) && one.document() > edited
                     && (document != null || !all.conditions().get(one.document()).equals(all.conditions().get(0))))

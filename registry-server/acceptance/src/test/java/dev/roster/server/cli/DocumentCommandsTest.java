@@ -126,7 +126,9 @@ class DocumentCommandsTest extends CommandTest {
     void setCorrectsASpellingInPlace() {
         admin().publish("orders", "yaml", "options:\n  # why\n  use-ssl: true\n  z: 1\n");
 
-        roster(0, "config set orders options.useSSL=true --remove=options.use-ssl");
+        assertThat(roster(0, "config set orders options.useSSL=true")).contains("spells options.useSSL otherwise");
+        assertThat(roster(0, "config set orders options.useSSL=true --remove=options.use-ssl"))
+                .doesNotContain("otherwise");
         roster(0, "config set orders options.useSSL=true --remove=options.use-ssl");
         roster(1, "config set orders options.a=1 --remove=options");
 
