@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DocumentMerge {
 
+    /** Each one costs a pass over all four texts. */
+    private static final int MAX_PROFILES = 50;
+
     private final SettingsText base;
     private final SettingsText source;
     private final SettingsText target;
@@ -122,9 +125,8 @@ public final class DocumentMerge {
         var moves = source.order().movedFrom(base.order());
         moves.forEach((group, keys) -> {
             boolean follows = target.order().agrees(source.order(), group);
-            boolean isContested = follows
-                    ? target.order().respells(base.order(), group)
-                    : !target.order().agrees(base.order(), group);
+            boolean isContested = target.order().respells(base.order(), group)
+                    || !(follows || target.order().agrees(base.order(), group));
             String map = SettingsText.withConditions(group.parent(),
                     Objects.requireNonNullElse(group.conditions(), Map.of()));
             if ((!isContested || reorders.test(map)) && !follows) {
@@ -138,9 +140,27 @@ public final class DocumentMerge {
             return Optional.of(target.content).filter(_ -> hasLines());
         }
         try {
-            return Optional.of(new SettingsEditor(target, source, taken, moved, base).edit(merged).content);
+            SettingsText result = new SettingsEditor(target, source, taken, moved, base).edit(merged);
+            return Optional.of(result.content)
+                    .filter(_ -> (!collides && result.equals(merged)) || keepsOrderAcrossDocuments(result));
         } catch (PropertyEditException e) {
             return Optional.empty();
         }
+    }
+
+    /** An edit of the structure may put an entry into another document, and so before or behind those of a profile. */
+    private boolean keepsOrderAcrossDocuments(SettingsText result) {
+        return (source.documents.size() < 2 && target.documents.size() < 2) || Stream
+                .concat(Stream.of(Map.<String, String>of()),
+                        result.documents.stream().map(SettingsText.Document::conditions))
+                .distinct().limit(MAX_PROFILES).allMatch(conditions -> {
+                    KeyOrder model = source.orderUnder(conditions);
+                    KeyOrder old = base.orderUnder(conditions);
+                    KeyOrder own = target.orderUnder(conditions);
+                    Set<MapKey> moved = new HashSet<>();
+                    model.movedFrom(old)
+                            .forEach((group, keys) -> moved.addAll(own.agrees(old, group) ? keys : List.of()));
+                    return result.orderUnder(conditions).disorder(own, model, moved).isEmpty();
+                });
     }
 }

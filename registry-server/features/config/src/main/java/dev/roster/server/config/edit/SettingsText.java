@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -143,6 +144,15 @@ public final class SettingsText {
             throw new PropertyEditException(Reason.UNREADABLE, "");
         }
         return text;
+    }
+
+    /** Returns the order that an application gets if just these conditions hold. There, an override has its own place. */
+    KeyOrder orderUnder(Map<String, String> conditions) {
+        SequencedMap<Slot, Setting> winning = new LinkedHashMap<>();
+        documents.stream().filter(one -> conditions.entrySet().containsAll(one.conditions.entrySet()))
+                .forEach(one -> one.settings
+                        .forEach((identity, setting) -> winning.putLast(new Slot(Map.of(), identity), setting)));
+        return new KeyOrder(Map.of(), winning);
     }
 
     KeyOrder order() {

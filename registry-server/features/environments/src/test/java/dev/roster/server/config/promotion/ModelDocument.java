@@ -246,7 +246,7 @@ final class ModelDocument {
                     : on("respell", node, (model, _) -> model.root.all()
                             .filter(one -> one.key.equals(node.key))
                             .forEach(one -> one.key = node.key.replace("-s", "S").replace("-p", "P")));
-            case 9 -> !isEntry || !isFree || next == node.id
+            case 9 -> !isEntry || !isFree || path(node).stream().anyMatch(one -> one.anchor) || next == node.id
                     ? null
                     : new Change("move", Set.of(node.id), parent.id, model -> {
                         Node own = model.find(node.id);

@@ -15,6 +15,7 @@ import dev.roster.server.config.promotion.ModelDocument.Line;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -92,12 +93,16 @@ class RandomEditsTest extends PromotionFixture {
         BoundText current = new BoundText(third);
         Set<String> undone = changed(before, after);
         Set<String> kept = changed(after, current);
+        // An overridden line comes back in its old spelling, which is then a key of its own.
+        boolean restoresSpelling = bad.kind().equals("remove") && later.kind().equals("respell")
+                && first.hasOverrides();
         boolean isIndependent = expected != null && Collections.disjoint(undone, kept)
                 && undone.equals(changed(new BoundText(expected), current))
                 && kept.equals(changed(before, new BoundText(expected)))
-                && bad.isApartFrom(later);
+                && bad.isApartFrom(later) && !restoresSpelling;
         if (!isIndependent) {
             count("dependent", 1);
+            undone.addAll(restoresSpelling ? kept : Set.of());
             if (expected != null) {
                 undone.addAll(changed(current, new BoundText(expected)));
             }
@@ -125,18 +130,26 @@ class RandomEditsTest extends PromotionFixture {
             }
         }
         if (expected.format == third.format) {
-            // What is moved or respelled may be written anew, and either of two entries may be the one that has moved.
+            // Either of two entries may be the one that has moved, and what is moved or respelled may be written anew. So may a
+            // changed list or alias in another format. A comment that the change has revealed goes with it.
             List<String> rewritten = switch (bad.kind()) {
                 case "move" -> third.wordsBelow(bad.parent());
-                case "respell" -> third.wordsBelow(Collections.min(bad.touched()));
-                // An alias whose anchor is overridden, and so not undone, gets the value.
-                default -> first.format != third.format && third.hasOverrides() ? List.of("*a") : List.of();
+                case "respell" -> bad.touched().stream().flatMap(id -> third.wordsBelow(id).stream()).toList();
+                default -> List.of();
             };
+            boolean writesAnew = bad.kind().equals("respell")
+                    || (first.format != third.format && (bad.kind().equals("list") || third.hasOverrides()));
             List<String> staying = lines(expected.text());
             List<String> all = lines(third.text());
-            assertLinesStay(all.stream()
+            List<Line> owners = third.lines();
+            Set<String> revealed = new HashSet<>(lines(second.text()));
+            lines(first.text()).forEach(revealed::remove);
+            assertLinesStay(IntStream.range(0, all.size())
+                    .filter(i -> !writesAnew || owners.get(i).name().isEmpty()
+                            || !undone.contains(BoundText.unit(owners.get(i).name())))
+                    .mapToObj(all::get)
                     .filter(line -> Collections.frequency(staying, line) == 1 && Collections.frequency(all, line) == 1
-                            && rewritten.stream().noneMatch(line::contains)),
+                            && !revealed.contains(line) && rewritten.stream().noneMatch(line::contains)),
                     !rewritten.isEmpty(), undo.text().content());
         }
         count("the model's text", undo.text().content().equals(expected.text()) ? 1 : 0);
