@@ -31,7 +31,6 @@
         <dependency>
             <groupId>dev.roster</groupId>
             <artifactId>registry-server-formats</artifactId>
-            <scope>test</scope>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
