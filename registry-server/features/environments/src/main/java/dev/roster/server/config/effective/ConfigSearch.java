@@ -8,9 +8,11 @@ import dev.roster.server.config.PastSecrets;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage.Hit;
 import dev.roster.server.config.effective.ConfigSearch.SearchPage.Position;
+import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.format.LineIndex;
+import dev.roster.server.config.format.WrittenScalars;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -160,8 +162,13 @@ public final class ConfigSearch {
         return properties(release, read(release), one -> pattern.matches(one.path()) && query.inText(one.value()));
     }
 
+    /** People search for {@code 1.10} as they have written it, not for the number 1.1. */
     private static List<DocumentProperty> read(Release release) {
-        return DocumentProperties.read(release.entry().format(), release.content()).properties();
+        DocumentFormat format = release.entry().format();
+        return DocumentProperties
+                .read(format,
+                        format == DocumentFormat.YAML ? WrittenScalars.quote(release.content()) : release.content())
+                .properties();
     }
 
     /** Finds the lines that contain the text, and those that set a property of that name. */

@@ -67,6 +67,13 @@ class ConfigSearchTest {
     }
 
     @Test
+    void findsAValueAsItIsWritten() {
+        put(TEST, "a", DocumentFormat.YAML, "v: 1.10\nmode: 0755\n");
+
+        assertThat(all(new SearchQuery(null, "1.10", "v"), 100)).containsExactly("test/a:1 v: 1.10 v=1.10");
+    }
+
+    @Test
     void findsTheSpellingsThatSpringBinds() {
         List<String> spellings = Stream.of("db-pool", "dbPool", "DB_POOL", "[dbpool]", "db.pool")
                 .flatMap(first -> Stream.of(".max-size", ".maxSize", ".max_size", ".MAXSIZE", "[maxsize]", ".max size",
