@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Replaces a text within the values of a document. Keys, comments and encrypted secrets stay. Case matters. */
+/** Replaces a text within the values of a document. Keys, also in placeholders, comments and encrypted secrets stay. Case matters. */
 public final class ValueReplacement {
 
     /** What the search takes. */
@@ -28,6 +28,8 @@ public final class ValueReplacement {
     private static final int CONTEXT_CHARACTERS = 60;
     private static final String WORD = "[\\p{L}\\p{N}_-]";
     private static final String ENCRYPTED = "\\{cipher}[\\w.-]*+|\\{/cipher}";
+    /** It is a key. A default after it is a value. */
+    private static final String PLACEHOLDER_NAME = "\\$\\{[^${}:\\s]*+";
     private static final Pattern XML_MARKUP = Pattern.compile(
             "(?s)<!--.*?-->|<\\?.*?\\?>|<!\\[CDATA\\[(.*?)]]>|(<(?:[^>\"']++|\"[^\"]*+\"|'[^']*+')*+>)|[^<]++");
     private static final Pattern XML_ATTRIBUTE = Pattern.compile("\"[^\"]*+\"|'[^']*+'");
@@ -65,7 +67,7 @@ public final class ValueReplacement {
                 ? "(?!" + WORD + ")"
                 : "";
         pattern = Pattern.compile(ENCRYPTED + (format == DocumentFormat.XML ? "|&#?\\w++;|" : "|") + before + "("
-                + Pattern.quote(value) + ")" + after);
+                + Pattern.quote(value) + ")" + after + "|" + PLACEHOLDER_NAME);
     }
 
     /**

@@ -25,6 +25,7 @@ class ValueReplacementTest {
             YAML       | db   | a #b | a: >-~  db~  more~b: db         | a: >-~  a #b~  more~b: "a #b"
             YAML       | 1.9  | 1.10 | v: 1.9                          | v: "1.10"
             YAML       | on   | off  | on: on                          | on: off
+            YAML       | db   | x    | u: db/${db.url:db}              | u: x/${db.url:x}
             YAML       | n    | x    | a: "n \\n"                      | a: "x \\n"
             JSON       | 80   | 81   | {"80": 80, "b": "80"}           | {"80": 81, "b": "81"}
             JSON       | 80   | a"b  | {"80": 80}                      | {"80": "a\\"b"}
