@@ -55,11 +55,18 @@ class UndoApiTest extends NamespaceTest {
         assertThat(admin().ok("POST", UNDO, "{'changeSet': " + set + "}").get("changes")).isEmpty();
     }
 
-    @Test
-    void anAddedLineOfPlainTextThatWasEditedLaterIsAConflict() {
-        admin().publish("orders", "text", "a\n");
-        long set = publishSet("orders", "text", "a\nlimit 0\n");
-        admin().publish("orders", "text", "a\nlimit 1\n");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            text       | a~           | a~limit 0~     | a~limit 1~
+            properties | l[0]=a~      | l[0]=a~l[1]=b~ | l[0]=a~l[1]=b~l[2]=c~
+            yaml       | l:~- a~- b~  | l:~- b~        | l:~- b~- a~
+            yaml       | t: 1~        | t: 1~a: 1~     | t: 1~a: 1~---~a: 1~
+            yaml       | t: 1~        | t: 1~a: 1~     | t: 1~---~spring.config.activate.on-profile: p~a: 1~
+            """)
+    void aLaterEditThatBuildsOnTheChangeIsAConflict(String format, String before, String after, String later) {
+        admin().publish("orders", format, before.replace('~', '\n'));
+        long set = publishSet("orders", format, after.replace('~', '\n'));
+        admin().publish("orders", format, later.replace('~', '\n'));
 
         assertThat(admin().ok("POST", UNDO, "{'changeSet': " + set + ", 'preview': true}").at("/conflicts/0/reason")
                 .asString())

@@ -86,7 +86,16 @@ public final class DocumentMerge {
         }
         LineMerge list = LineMerge.of(elements(base, slot), elements(source, slot), elements(target, slot),
                 (_, own) -> own);
-        return list.collisions() == 0 && list.text().equals(elements(merged, slot));
+        // In properties, lines carry their indexes, which must have no gap. And both sides may have added an element.
+        Setting result = Objects.requireNonNull(merged.get(slot));
+        return list.collisions() == 0 && list.text().equals(elements(merged, slot))
+                && result.values().getLast().path()
+                        .startsWith(result.name() + "[" + (list.text().lines().count() - 1) + "]")
+                && repeats(list.text()) <= Math.max(repeats(elements(source, slot)), repeats(elements(target, slot)));
+    }
+
+    private static long repeats(String lines) {
+        return lines.lines().count() - lines.lines().distinct().count();
     }
 
     /** Returns whether the target has the lines that the source adds, and none of those that it removes. */

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ final class PropertiesEditor implements SyntaxEditor {
     private static final String LIST = "[]";
 
     private static final Pattern SEPARATOR = Pattern.compile("(?<![\\\\ \\t])[ \\t]*+[=:][ \\t]*+$");
+    private static final Pattern UNICODE_ESCAPE = Pattern.compile("\\\\u\\p{XDigit}{4}");
     private static final Pattern SPECIAL_IN_KEY = Pattern.compile("[ =:]|^[#!]");
 
     private final SourceText source;
@@ -35,6 +37,7 @@ final class PropertiesEditor implements SyntaxEditor {
     /** The entries at or below each name. */
     private final Map<String, List<Entry>> below = new HashMap<>();
     private final boolean first;
+    private final boolean escapesUnicode;
 
     /**
      * @param root the document, or null for a new one at the end
@@ -44,6 +47,9 @@ final class PropertiesEditor implements SyntaxEditor {
         this.source = source;
         this.entries = root == null ? List.of() : root.entries();
         this.first = first;
+        this.escapesUnicode = root != null
+                && UNICODE_ESCAPE.matcher(source.text()).region(root.start(), root.end()).find()
+                && source.text().substring(root.start(), root.end()).chars().allMatch(c -> c < 0x80);
         for (Entry entry : entries) {
             byKey.put(entry.key(), entry);
             PropertyNames.lineage(entry.key())
@@ -129,9 +135,14 @@ final class PropertiesEditor implements SyntaxEditor {
         return key + separator + escape(value);
     }
 
-    private static String escape(NewValue value) {
-        return Objects.requireNonNullElseGet(value.literal(),
+    /** A file that uses Unicode escapes may also be read as ISO 8859-1, so it gets more of them. */
+    private String escape(NewValue value) {
+        String text = Objects.requireNonNullElseGet(value.literal(),
                 () -> TextQuotes.quote(DocumentFormat.PROPERTIES, value.text()));
+        return escapesUnicode
+                ? text.chars().mapToObj(c -> c < 0x80 ? Character.toString(c) : "\\u%04x".formatted(c))
+                        .collect(Collectors.joining())
+                : text;
     }
 
     @Override

@@ -168,7 +168,7 @@ public final class PropertyEdits {
     private void requireEffect(int document, String name) {
         Map<String, String> own = values(document);
         for (Element element : PropertyNames.elements(name)) {
-            if (!EMPTY.contains(own.getOrDefault(element.list(), "")) && element.index() == 0) {
+            if (!EMPTY.contains(own.getOrDefault(element.list(), "")) && !own.containsKey(name)) {
                 throw new PropertyEditException(Reason.OVERRIDDEN, name, List.of(element.list()));
             }
         }

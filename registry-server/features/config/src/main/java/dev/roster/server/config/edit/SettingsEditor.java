@@ -72,7 +72,9 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
     }
 
     private SettingsText checked(SettingsText result) {
-        Stream.concat(wrong(result).stream(), taken.keySet().stream().filter(slot -> !hidesAlike(result, slot)))
+        Stream.concat(wrong(result).stream(),
+                Stream.concat(taken.keySet().stream(), target.repeated().stream())
+                        .filter(slot -> !hidesAlike(result, slot)))
                 .findFirst().ifPresent(slot -> {
                     throw new PropertyEditException(Reason.LAYOUT, result.nameOf(slot, wanted(slot)));
                 });
@@ -84,6 +86,9 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
 
     /** An overridden value still gives a map its key, in its spelling and at its place. An undo must bring back an override as such. */
     private boolean hidesAlike(SettingsText result, Slot slot) {
+        if (!taken.containsKey(slot)) {
+            return !source.repeated().contains(slot) || result.repeated().contains(slot);
+        }
         Setting hidden = result.first(slot);
         return hidden == null || (Stream.of(wanted(slot).first(slot), wanted(slot).get(slot))
                 .anyMatch(one -> one != null && one.name().equals(hidden.name()))

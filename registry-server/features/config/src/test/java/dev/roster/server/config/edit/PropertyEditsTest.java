@@ -60,6 +60,18 @@ class PropertyEditsTest {
     }
 
     @Test
+    void rejectsAnElementThatAValueForTheWholeListHides() {
+        assertRejected(() -> properties("l=a,b").set(0, "l[0]", "x"), Reason.OVERRIDDEN);
+        assertRejected(() -> yaml("l: a,b").set(0, "l[1]", "x"), Reason.OVERRIDDEN);
+    }
+
+    @Test
+    void escapesUnicodeWhereTheFileDoes() {
+        assertThat(properties("a=caf\\u00e9\n").set(0, "b", "é").content()).isEqualTo("a=caf\\u00e9\nb=\\u00e9\n");
+        assertThat(properties("a=cafe\n").set(0, "b", "é").content()).isEqualTo("a=cafe\nb=é\n");
+    }
+
+    @Test
     void findsOtherSpellings() {
         assertThat(yaml("maxSize: 1").set(0, "max-size", "2").content()).isEqualTo("maxSize: 2");
         assertThatThrownBy(() -> yaml("maxSize: 1").add(0, "max-size", "2")).hasMessageContaining("(maxSize)");
