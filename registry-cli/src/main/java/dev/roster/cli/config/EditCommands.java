@@ -23,6 +23,7 @@ import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.WaitOptions;
 import dev.roster.client.RosterException;
 import dev.roster.client.RosterRejectedException;
+import dev.roster.internal.ItemNames;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +64,9 @@ final class EditCommands {
         @Option(names = "--create", description = "Create the item as YAML if it does not exist.")
         private boolean create;
 
+        @Option(names = "--keep-extensions", description = "Create an item whose name has a file extension. No starter reads it by itself.")
+        private boolean keepExtensions;
+
         @Mixin
         private final CheckOption check = new CheckOption();
 
@@ -79,6 +83,12 @@ final class EditCommands {
             if (current == null && !create) {
                 throw new Refused("There is no item " + item + " in namespace " + api.namespace()
                         + ". To create it, add --create.");
+            }
+            Optional<String> meant = ItemNames.withoutExtension(item)
+                    .filter(name -> current == null && !keepExtensions);
+            if (meant.isPresent()) {
+                throw new Refused(item + " would be a new item that no starter reads. Name the item " + meant.get()
+                        + ", or add --keep-extensions if the extension is meant.");
             }
             ConfigFormat format = current == null ? ConfigFormat.YAML : current.format();
             ItemProperties result = api.ask(api.post("/configs/{item}/property-edits", item).readOnly()
