@@ -15,9 +15,11 @@ case $#:${1-} in
   2:stage)
     # The repository decides what staging has, so --force replaces edits that were made there.
     roster config publish "$2" --namespace=staging --force --wait
+    # A second run changes nothing, and tells which item the file is: orders/application.yml is orders.
+    item=$(roster config publish "$2" --namespace=staging | sed -n '1s/ version .*//p')
     # Production keeps its own secrets and their logins, and gets none of staging's.
     # This also succeeds if there is nothing to promote, or its change set is already in review.
-    roster config promote --from=staging --namespace=production --item="$(basename "${2%.*}")"
+    roster config promote --from=staging --namespace=production --item="${item:?}"
     ;;
   2:release)
     roster change publish "$2" --namespace=production --wait

@@ -111,6 +111,9 @@ class PipelineIT {
         assertThat(shell(0, "pipeline.sh release 1")).contains("applied by 1 client");
         assertThat(ORDERS.get("production").get("/greeting")).contains("Welcome");
         assertThat(shell(0, "pipeline.sh stage orders.yaml")).contains("Nothing to promote");
+        assertThat(shell(0,
+                "mkdir orders && cp orders.yaml orders/application.yml && pipeline.sh stage orders/application.yml"))
+                .contains("orders version", "Nothing to promote");
 
         Files.writeString(home.resolve("orders.yaml"), "greeting:\n  text: Broken\n  times: many\n");
         assertThat(shell(1, "pipeline.sh stage orders.yaml")).contains("orders.yaml:3:3: error: greeting.times",
