@@ -12044,12 +12044,13 @@ components:
         expected: {type: string, description: How to write it unambiguously}
     ConfigFileDocument:
       type: object
-      required: [entry, item, format, content]
+      required: [entry, item, format, content, labels]
       properties:
         entry: {type: string, description: 'The path of the file; of the first one, if several are joined'}
         item: {type: string}
         format: {$ref: '#/components/schemas/ConfigFormat'}
         content: {type: string, description: 'The text, which has not been validated'}
+        labels: {type: object, additionalProperties: {type: string}, description: 'Those to give the item when it is published, so that an export has the name of the file'}
     ConfigFileList:
       type: object
       required: [documents, rest]

@@ -1,5 +1,7 @@
 package dev.roster.cli.config;
 
+import dev.roster.api.config.ConfigDetails;
+import dev.roster.api.config.ConfigDetailsRequest;
 import dev.roster.api.config.ConfigFileList;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
@@ -10,6 +12,7 @@ import dev.roster.cli.command.Terminal;
 import dev.roster.cli.config.Diagnostic.Severity;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.client.ApiCall;
+import dev.roster.client.RosterException;
 import dev.roster.internal.DecodedText;
 import dev.roster.internal.MalformedTextException;
 import dev.roster.internal.Sizes;
@@ -55,6 +58,9 @@ public final class DocumentOptions {
 
     @Option(names = "--keep-extensions", description = "Keep file extensions in item names. No starter reads such items by itself.")
     private boolean keepExtensions;
+
+    /** What the server wants noted about the files that were read, by item. */
+    private final Map<String, Map<String, String>> labels = new HashMap<>();
 
     /** Named files of one folder, with the item that the user or their notes have chosen. */
     private record Selection(Path folder, @Nullable String item) {}
@@ -183,11 +189,31 @@ public final class DocumentOptions {
                 : new Diagnostic(file, one.line(), one.column(), Severity.ERROR,
                         "The file " + one.problem() + "; expected " + one.expected()))));
         return read.documents().stream().flatMap(one -> fileOf.apply(one.entry()).stream().map(file -> {
+            labels.put(one.item(), one.labels());
             ConfigItem current = api.find(api.item(one.item()), ConfigItem.class).orElse(null);
             return current != null && format == null && current.content().equals(one.content())
                     ? new Document(file, one.item(), current.format(), current.content(), current)
                     : Document.of(api, file, one.item(), one.format(), one.content(), current);
         })).toList();
+    }
+
+    /** Notes the file of a published document in its item, for exports. */
+    public void noteFile(NamespaceApi api, Document document) {
+        Map<String, String> wanted = labels.getOrDefault(document.item(), Map.of());
+        if (wanted.isEmpty()) {
+            return;
+        }
+        try {
+            ConfigDetails now = api.ask(api.get("/configs/{item}/details", document.item()), ConfigDetails.class);
+            Map<String, String> all = new HashMap<>(now.labels());
+            all.putAll(wanted);
+            api.client().api().tell(ApiCall
+                    .put("/namespaces/{namespace}/configs/{item}/details", api.namespace(), document.item())
+                    .replacing(now.number()).body(new ConfigDetailsRequest(all, now.owner(), now.description())));
+        } catch (RosterException e) {
+            api.terminal().err().println(
+                    "roster: warning: An export will not have the name of " + document.file() + ": " + e.getMessage());
+        }
     }
 
     static String decode(String file, byte[] bytes, @Nullable Charset encoding) throws Refused {

@@ -266,6 +266,7 @@ final class FileCommands {
             versions.addAll(made.versions());
             Published published = new Published(versions, made.changeSet());
             all.forEach(one -> one.remember(api, published));
+            changed.forEach(one -> documents.noteFile(api, one));
             return waiting.report(api, published);
         }
     }

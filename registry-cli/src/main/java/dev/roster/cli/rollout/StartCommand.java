@@ -110,6 +110,7 @@ final class StartCommand extends ApiCommand {
                 () -> List.of(
                         publishing.change(document.item(), document.version(), document.format(), document.text())));
         document.remember(api, published);
+        documents.noteFile(api, document);
         if (published.changeSet() != null) {
             api.terminal().err().println("roster: Once it is approved, give the steps to '"
                     + api.here("rollout start " + document.item() + " --change=" + published.changeSet()) + "'.");

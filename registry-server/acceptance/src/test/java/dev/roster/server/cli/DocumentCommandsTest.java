@@ -387,7 +387,8 @@ class DocumentCommandsTest extends CommandTest {
         write("orders.yml", "a: 1\nlogin: '{cipher}00112233'\napi-key: hunter22\n");
 
         assertThat(roster(0, "config import ./orders.yml"))
-                .contains("line 2: login is encrypted with Spring's {cipher}", "encrypt.key", "config encrypt")
+                .contains("line 2, column 8: login is encrypted with Spring's {cipher}", "encrypt.key",
+                        "config encrypt")
                 .doesNotContain("hunter");
     }
 

@@ -246,24 +246,82 @@ class FileEntrancesTest extends CommandTest {
                 one=properties for test
                 """);
         save(resources + "config/application.yml", "four: config");
+        Map<String, String> expected = springReads(profile,
+                "file:%1$s/,file:%1$s/config/".formatted(folder.resolve(resources)));
+
+        roster(0, "config import ./orders");
+
+        assertThat(effective(profile)).isEqualTo(expected).containsEntry("three", "properties");
+        assertThat(items(namespace)).containsExactly("orders");
+    }
+
+    @Test
+    void gitSyncJoinsFilesOfOneNameAndKeepsTheirItems() throws IOException {
+        String properties = "! Gr\\u00fc\r\nboth = properties\r\nurl=http\\://a\r\n";
+        try (GitHost host = new GitHost()) {
+            host.commit(Map.of("orders.properties", properties, "orders.yaml", "old: yaml\nonly: yaml", "orders.yml",
+                    "both: yml\nonly: yml\n---\nspring.config.activate.on-profile: prod\nboth: prod\nonly: prod\n"));
+            follow(host, namespace, "'edits': 'commit', ");
+            assertGivesWhatSpringGives(host);
+            assertThat(items(namespace)).containsExactly("orders", "orders.yaml", "orders.yml");
+            roster(0, "config diff ./repo --exit-code");
+            roster(0, "config diff ./repo/orders.properties --exit-code");
+            roster(0, "config export ./out");
+            assertThat(Files.readString(folder.resolve("out/orders.properties"))).isEqualTo(properties);
+
+            roster(0, "config set orders both=edited");
+            assertThat(host.read("orders.properties")).isEqualTo(properties.replace("properties", "edited"));
+            assertGivesWhatSpringGives(host);
+            assertThat(roster(1, "config set orders old=edited")).contains("orders.yaml");
+            roster(0, "config set orders.yaml old=edited");
+            assertGivesWhatSpringGives(host);
+
+            host.commit(Map.of("orders.yml", "only: pushed\n", "orders.yaml", "old: ["));
+            admin().ok("POST", "/git/fetch", "");
+            assertThat(effective("")).containsEntry("only", "yml").containsEntry("old", "edited");
+            host.commit(Map.of("orders.yaml", "old: mended\n"));
+            assertGivesWhatSpringGives(host);
+            host.commit(Map.of("orders.yml", GitHost.DELETED, "orders.yaml", GitHost.DELETED));
+            admin().ok("POST", "/git/fetch", "");
+            assertThat(admin().content("orders")).isEqualTo(host.read("orders.properties"));
+        } finally {
+            admin().call("DELETE", "/git", "");
+        }
+    }
+
+    private void assertGivesWhatSpringGives(GitHost host) throws IOException {
+        admin().ok("POST", "/git/fetch", "");
+        Files.createDirectories(folder.resolve("repo/.git"));
+        for (String extension : List.of(".properties", ".yml", ".yaml")) {
+            save("repo/orders" + extension, host.read("orders" + extension));
+            save("spring/application" + extension, host.read("orders" + extension));
+        }
+        for (String profile : List.of("", "prod")) {
+            assertThat(effective(profile)).isEqualTo(springReads(profile, "file:" + folder.resolve("spring") + "/"));
+        }
+    }
+
+    private static Map<String, String> springReads(String profile, String locations) {
         StandardEnvironment spring = new StandardEnvironment();
         spring.getPropertySources().stream().toList().forEach(one -> spring.getPropertySources().remove(one.getName()));
         spring.getPropertySources().addFirst(new MapPropertySource("test", Map.of("spring.profiles.active", profile,
-                "spring.config.location", "file:%1$s/,file:%1$s/config/".formatted(folder.resolve(resources)))));
+                "spring.config.location", locations)));
         ConfigDataEnvironmentPostProcessor.applyTo(spring);
         Map<String, String> expected = new TreeMap<>();
         spring.getPropertySources().stream().filter(OriginTrackedMapPropertySource.class::isInstance)
                 .flatMap(source -> Stream.of(((OriginTrackedMapPropertySource) source).getPropertyNames()))
                 .forEach(name -> expected.put(name, spring.getProperty(name)));
+        expected.remove("spring.config.activate.on-profile");
+        return expected;
+    }
 
-        roster(0, "config import ./orders");
+    private Map<String, String> effective(String profile) {
 
         Map<String, String> effective = new TreeMap<>();
         admin().read("/effective-config?application=orders&profiles=" + profile).get("properties")
                 .forEach(one -> effective.put(one.get("name").asString(), one.at("/chosen/value").asString()));
-        Stream.of(expected, effective).forEach(all -> all.remove("spring.config.activate.on-profile"));
-        assertThat(effective).isEqualTo(expected).containsEntry("three", "properties");
-        assertThat(items(namespace)).containsExactly("orders");
+        effective.remove("spring.config.activate.on-profile");
+        return effective;
     }
 
     @Test
@@ -280,16 +338,28 @@ class FileEntrancesTest extends CommandTest {
         assertThat(roster(1, "config check ./mail.yml ./mail.properties")).contains("mail.properties:2:");
     }
 
-    @Test
-    void anExportHasTheFilesThatCameIn() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"import", "publish"})
+    void anExportHasTheFilesThatCameIn(String command) throws IOException {
         Map<String, String> files = Map.of("application.yml", "a: 1\r\n", "application.properties",
                 "# Grüße\nb=2\n\n#---\nspring.config.activate.on-profile=prod\nurl=http://a?b=c\n", "shop.yaml", "a: 2",
                 "orders/application-prod.yml", "a:   3\n", "orders/nginx.conf", "listen 80;\n", "limits.json", "[1]",
-                "mail.yml", "a: 1\n", "mail.properties", "password={secret}hunter22\n");
+                "mail.yml", "a: 1", "mail.properties", """
+                        ! old style\r
+                        #! both
+                          # indented
+                        password = {secret}hunter22\r
+                          url:http\\://a\\=b  \r
+                        empty
+                        with\\ space   \\u00fc "a" \\"b\\" \\\\ \\t # it's
+                        long=a,\\
+                            b
+                        !---
+                        last=1""");
         for (Map.Entry<String, String> file : files.entrySet()) {
             save("in/" + file.getKey(), file.getValue());
         }
-        roster(0, "config import ./in");
+        roster(0, "config " + command + " ./in");
         admin().ok("PUT", "/configs/shop/schema", "{'schema': '{}'}");
 
         assertThat(roster(0, "config export ./out")).contains(files.size() + 2 + " files");
@@ -301,6 +371,32 @@ class FileEntrancesTest extends CommandTest {
         }
         assertThat(folder.resolve("out/mail.properties")).content().doesNotContain("hunter22");
         assertThat(roster(0, "config import ./out")).contains("0 changed, 6 unchanged");
+    }
+
+    @Test
+    void anExportHasTheNamesOfPublishedFiles() throws IOException {
+        Files.createDirectory(folder.resolve(".git"));
+        for (String file : List.of("orders/application.yml", "shop.yml", "draft.yml")) {
+            save(file, "a: 1");
+        }
+        roster(0, "config publish ./orders/application.yml ./shop.yml");
+        save("draft.yml", "a: 2");
+        roster(0, "config publish ./draft.yml --item=shop --force");
+
+        roster(0, "config export ./out");
+
+        assertThat(folder.resolve("out/orders/application.yml")).hasContent("a: 1");
+        assertThat(folder.resolve("out/shop.yml")).hasContent("a: 2");
+    }
+
+    @Test
+    void anImportWarnsAboutTheChangeAndCountsOlderWarnings() throws IOException {
+        save("a.yml", "OLD_NAME: 1\n");
+        assertThat(roster(0, "config import ./a.yml")).contains("OLD_NAME is written like");
+        save("a.yml", "NEW_NAME: 1\nOLD_NAME: 1\n");
+
+        assertThat(roster(0, "config import ./a.yml --conflict=new_version"))
+                .contains("NEW_NAME is written like", "1 older warning").doesNotContain("OLD_NAME");
     }
 
     @ParameterizedTest
@@ -323,6 +419,10 @@ class FileEntrancesTest extends CommandTest {
                 "the item payments");
         roster(0, "config publish ./a.yml --item=payments.yml --keep-extensions");
         roster(0, "config publish ./a.yml --item=payments.yml");
+
+        assertThat(roster(1, "config set mail.yml a=1 --create")).contains("no starter reads", "the item mail");
+        roster(0, "config set mail.yml a=1 --create --keep-extensions");
+        roster(0, "config set mail.yml a=2 --create");
     }
 
     private JsonNode follow(GitHost host, String in, String settings) {

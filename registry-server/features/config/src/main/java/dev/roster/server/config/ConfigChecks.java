@@ -32,7 +32,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -182,14 +181,15 @@ public final class ConfigChecks {
         Set<String> known = new ConfigView(view).findRelease(item).filter(_ -> mayHaveOlder)
                 .map(old -> remarks(view, caller, item, old.entry().format(), old.content(), readers).problems())
                 .orElse(Set.of());
-        BiPredicate<Integer, String> isOlder = (line, problem) -> known.contains(problem) && !change.hasChanged(line);
+
         Predicate<CheckFinding> older = one -> !one.rejects() && one.kind() != CheckFinding.Kind.WRONG_TYPE
-                && isOlder.test(one.line(), one.problem());
+                && change.isOlder(one.line(), one.problem(), known);
         List<CheckFinding> shown = findings.stream().filter(older.negate()).toList();
         if (shown.size() > MAX_FINDINGS) {
             shown = shown.stream().sorted(Comparator.comparing(one -> !one.rejects())).limit(MAX_FINDINGS).toList();
         }
-        List<DocumentError> newHints = hints.stream().filter(one -> !isOlder.test(one.line(), one.problem())).toList();
+        List<DocumentError> newHints = hints.stream().filter(one -> !change.isOlder(one.line(), one.problem(), known))
+                .toList();
         List<String> toRotate = change.newlyProtected();
         return new Result(shown.stream().noneMatch(CheckFinding::rejects), shown,
                 newHints.stream().limit(MAX_FINDINGS).toList(), change.followsGit() ? List.of() : passwords, toRotate,

@@ -107,6 +107,11 @@ public final class DocumentChange {
                 || ReferenceMarker.begins(value);
     }
 
+    /** Returns whether a warning concerns no change, given the problems that the replaced version has. */
+    public boolean isOlder(int line, String problem, Set<String> known) {
+        return known.contains(problem) && !hasChanged(line);
+    }
+
     /** Returns whether a line is new, or its property is, as below a renamed key. */
     boolean hasChanged(int line) {
         if (changedLines == null) {

@@ -59,7 +59,7 @@ final class ImportRecords {
     static ConfigFileList files(FileDocuments.Reading reading) {
         return new ConfigFileList(
                 reading.documents().stream().map(one -> new ConfigFileDocument(one.entry(), one.item(),
-                        ConfigRecords.format(one.format()), one.content())).toList(),
+                        ConfigRecords.format(one.format()), one.content(), one.labels())).toList(),
                 reading.rest().stream().map(item -> item(Map.of(), item)).toList());
     }
 

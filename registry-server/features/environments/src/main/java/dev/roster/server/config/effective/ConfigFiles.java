@@ -20,6 +20,7 @@ import dev.roster.server.config.spring.FileSearch.Taken;
 import dev.roster.server.config.spring.FileSearch.UnusableFilesException;
 import dev.roster.server.config.spring.SpringDocument;
 import dev.roster.server.config.spring.SpringDocuments;
+import dev.roster.server.config.transfer.JoinedFiles;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
@@ -274,7 +275,7 @@ final class ConfigFiles implements FileSearch.Tree {
     private String take(String path, ItemKey item, Supplier<Release> version) {
         caller.require(Role.READER, item.place());
         if (!found.containsKey(path)) {
-            Release release = version.get();
+            Release release = git == null ? version.get() : JoinedFiles.ownFile(path, version.get());
             if (LfsPointer.matches(release.content())) {
                 throw unusable(path, LfsPointer.PROBLEM);
             }

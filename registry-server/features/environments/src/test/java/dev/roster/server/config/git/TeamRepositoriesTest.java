@@ -98,6 +98,14 @@ class TeamRepositoriesTest extends GitFixture {
     }
 
     @Test
+    void configClientsGetJoinedFilesOneByOne() {
+        push(Map.of("orders.yml", "a: 1", "orders.properties", "a = 2"));
+
+        assertThat(items().get("orders")).contains("a: 1");
+        assertThat(values("orders", "dev")).containsExactly("2", "1");
+    }
+
+    @Test
     void anApplicationKeepsAllItsFilesWhileOneIsBroken() {
         push(Map.of("orders.yml", "a: 1", "orders-dev.yml", "a: 1", "orders-old.yml", "a: 1", "stock.yml", "a: 1",
                 "mail.yml", "a: 1"));

@@ -33,6 +33,7 @@ import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.config.transfer.JoinedFiles;
 import dev.roster.server.config.transfer.UnrelatedFiles;
 import dev.roster.server.security.Application;
 import dev.roster.server.store.Operation;
@@ -42,6 +43,7 @@ import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,6 +76,8 @@ final class CommitReader {
     private final Map<String, TrackedFile> before;
     private final Map<String, TrackedFile> after = new TreeMap<>();
     private final Map<String, Slot> slots = new HashMap<>();
+    private final Map<String, Entry> entries = new HashMap<>();
+    private final Set<String> joined = new HashSet<>();
     private final Map<String, Content> changed = new TreeMap<>();
     private final Set<String> unavailable = new TreeSet<>();
     private final List<ItemChange> changes = new ArrayList<>();
@@ -139,6 +143,8 @@ final class CommitReader {
     Difference read(Portion portion) {
         List<Entry> files = contents.list();
         slots.putAll(layout.of(files.stream().map(Entry::path).toList()));
+        files.forEach(file -> entries.put(file.path(), file));
+        files.forEach(file -> joined.addAll(Layout.joinedTo(file.path(), slots)));
         files.forEach(this::take);
         changed.forEach(this::judge);
         changed.keySet().stream().filter(path -> after.containsKey(path) && portion.held().contains(slot(path).item()))
@@ -189,8 +195,8 @@ final class CommitReader {
         for (Entry file : files) {
             Slot slot = slot(file.path());
             if (pending(slot.item()).filter(repeated).isPresent()
-                    && new TrackedFile(slot.item(), file.blob()).equals(after.get(file.path()))
-                    && contents.read(file, slot, text -> mayBeText(file.path(), text)) instanceof Usable usable) {
+                    && tracked(file).equals(after.get(file.path()))
+                    && read(file) instanceof Usable usable) {
                 publish(file.path(), usable, true);
             }
         }
@@ -213,7 +219,7 @@ final class CommitReader {
     private void take(Entry file) {
         String path = file.path();
         Slot slot = slot(path);
-        if (slot.isDocument() && !slot.item().value().equals(slot.wanted())) {
+        if (slot.isDocument() && !joined.contains(path) && !slot.item().value().equals(slot.wanted())) {
             notes.add(FileWarning.of(path, "is the item " + slot.item() + ", since the name " + slot.wanted()
                     + " is taken or not allowed. Config server's clients read it; Roster's own do so only if they import that item"));
         }
@@ -221,12 +227,25 @@ final class CommitReader {
                 .ifPresent(name -> notes.add(FileWarning.of(path,
                         "is the item " + slot.item() + ", which no application reads. As the only file of " + name
                                 + ", it must be in the top folder or a search path")));
-        TrackedFile tracked = new TrackedFile(slot.item(), file.blob());
+        TrackedFile tracked = tracked(file);
         after.put(path, tracked);
         if (!file.isPlain() || !tracked.equals(before.get(path))
                 || (applied != null && !applied.complete() && lastGood(path).isEmpty())) {
-            changed.put(path, contents.read(file, slot, text -> mayBeText(path, text)));
+            changed.put(path, read(file));
         }
+    }
+
+    private Stream<Entry> joinedTo(Entry file) {
+        return Layout.joinedTo(file.path(), slots).stream().map(entries::get);
+    }
+
+    private TrackedFile tracked(Entry file) {
+        return new TrackedFile(slot(file.path()).item(),
+                Stream.concat(Stream.of(file), joinedTo(file)).map(Entry::blob).collect(Collectors.joining("+")));
+    }
+
+    private Content read(Entry file) {
+        return contents.read(file, joinedTo(file).toList(), this::slot, this::mayBeText);
     }
 
     /** Files that are no documents may be templates. One that was valid in its format must stay so. */
@@ -371,7 +390,7 @@ final class CommitReader {
     }
 
     private Stream<String> texts(String path) {
-        return Stream.concat(lastGood(path).map(Release::content).stream(),
+        return Stream.concat(lastGood(path).map(good -> JoinedFiles.ownFile(path, good).content()).stream(),
                 changed.get(path) instanceof Usable usable ? Stream.of(usable.sealed()) : Stream.empty());
     }
 

@@ -2,6 +2,7 @@ package dev.roster.server.config.git;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.FollowsGitException;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry.Action;
@@ -9,6 +10,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.Layout.Slot;
 import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.git.Repositories.Entry;
+import dev.roster.server.config.transfer.JoinedFiles;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
@@ -20,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -52,10 +55,25 @@ final class EditedFiles {
                 deleted.add(path);
                 written.put(add(newPath(path.substring(0, path.lastIndexOf('.')), version.entry().format())), version);
             } else {
-                written.put(path, version);
+                written.put(path, JoinedFiles.ownFile(path, version));
             }
         }
+        versions.forEach(
+                version -> requireOwnChange(view, Objects.requireNonNull(byItem.get(version.item().name())), version));
         paths.removeAll(deleted);
+    }
+
+    /** What an item has from the files that are joined to its own changes only together with one of them. */
+    private void requireOwnChange(ReadView view, String path, Release version) {
+        String next = JoinedFiles.before(path, version.content());
+        String stem = path.substring(0, path.lastIndexOf('.') + 1);
+        List<String> others = tracked.keySet().stream().filter(other -> !other.equals(path) && other.startsWith(stem))
+                .toList();
+        if (!next.isEmpty() && others.stream().noneMatch(written::containsKey) && new ConfigView(view)
+                .findRelease(version.item()).filter(now -> now.content().startsWith(next)).isEmpty()) {
+            throw new FollowsGitException(namespace, "item " + version.item().name() + " changes only the file " + path
+                    + ", its last part. For the rest, change the item of " + String.join(" or ", others));
+        }
     }
 
     /** A commit may convert a file between YAML and properties, so the way back has to do that too. */
@@ -67,7 +85,7 @@ final class EditedFiles {
 
     private void requireEditable(String path, @Nullable Entry file) {
         TrackedFile published = tracked.get(path);
-        if (published != null && (file == null || !file.blob().equals(published.blob()))) {
+        if (published != null && (file == null || !published.blob().startsWith(file.blob()))) {
             throw new FollowsGitException(namespace, "the file " + path
                     + " has changes that are held back. Fix or revert them in the repository first");
         }

@@ -18,10 +18,15 @@ import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.config.transfer.JoinedFiles;
+import dev.roster.server.config.transfer.JoinedFiles.Part;
+import dev.roster.server.config.transfer.MalformedEntryException;
 import dev.roster.server.store.ReadView;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +71,34 @@ final class FileContents {
                     + " files. Name the folder that holds the configuration, or exclude files", List.of());
         }
         return files;
+    }
+
+    /** Reads a file with those that Spring reads before it. One of these that is no valid document is left out. */
+    Content read(Entry file, List<Entry> joined, Function<String, Slot> slots, BiPredicate<String, String> mayBeText) {
+        Function<Entry, Content> alone = one -> read(one, slots.apply(one.path()),
+                text -> mayBeText.test(one.path(), text));
+        Content content = alone.apply(file);
+        List<Part> parts = new ArrayList<>();
+        for (Entry one : joined) {
+            if (alone.apply(one) instanceof Usable usable && usable.error() == null) {
+                parts.add(part(one, usable));
+            }
+        }
+        if (parts.isEmpty() || !(content instanceof Usable own) || own.error() != null) {
+            return content;
+        }
+        parts.add(part(file, own));
+        try {
+            return new Usable(
+                    new Publication(DocumentFormat.YAML, JoinedFiles.join(parts), branch.head().comment(), false),
+                    own.sealed(), null, own.warnings());
+        } catch (MalformedEntryException | InvalidDocumentException | InvalidArgumentException e) {
+            return unusable(file.path(), "cannot be joined with " + parts.getFirst().name() + ". Make them one file");
+        }
+    }
+
+    private static Part part(Entry file, Usable content) {
+        return new Part(file.path().substring(file.path().lastIndexOf('/') + 1), content.publication().content());
     }
 
     /**

@@ -97,6 +97,18 @@ final class Layout {
         return slots;
     }
 
+    /**
+     * Returns the files that Spring reads together with a document, and that have lost its name, lowest precedence first.
+     * They differ from it only in their extension.
+     */
+    static List<String> joinedTo(String path, Map<String, Slot> slots) {
+        Slot slot = slots.get(path);
+        return slot == null || !slot.item().value().equals(slot.wanted())
+                ? List.of()
+                : EXTENSIONS.reversed().stream().map(one -> path.substring(0, path.lastIndexOf('.') + 1) + one)
+                        .filter(other -> !other.equals(path) && slots.containsKey(other)).toList();
+    }
+
     /** Returns the flag set or routing item that a JSON file is named after. A flag set may be YAML, or have no extension. */
     static Optional<String> reservedName(String path) {
         Matcher name = RESERVED.matcher(path.substring(path.lastIndexOf('/') + 1));

@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param item which holds its text
  * @param blob Git's id of its content: encrypted secrets cannot be compared, and files that have not changed need not
- *     be read
+ *     be read. The ids of the files that are joined to it follow
  */
 record TrackedFile(ItemName item, String blob) {
     private static final int VERSION = 1;

@@ -58,7 +58,7 @@ public final class ConfigExports {
     }
 
     /** Returns a text in double quotes, as YAML 1.1 escapes it. */
-    static String quoted(String text) {
+    private static String quoted(String text) {
         StringBuilder quoted = new StringBuilder("\"");
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -111,7 +111,7 @@ public final class ConfigExports {
                     .append(namespace).append("\"\nitems:").append(keys.isEmpty() ? " []\n" : "\n");
             ExportedFiles files = new ExportedFiles(followed);
             for (ItemKey key : keys) {
-                Release release = view.getRelease(key);
+                Release release = JoinedFiles.ownFile(followed.getOrDefault(key.name(), ""), view.getRelease(key));
                 ItemDetails details = ItemNotes.read(store, key);
                 for (Map.Entry<String, String> file : files.of(release, details).entrySet()) {
                     describe(description, file.getKey(), release, details);

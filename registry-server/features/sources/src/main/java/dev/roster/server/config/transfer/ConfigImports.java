@@ -17,7 +17,6 @@ import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.check.ItemSchemas;
-import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
@@ -160,9 +159,8 @@ public final class ConfigImports {
         findings.candidates().forEach(one -> caller.require(Role.EDITOR, new ItemKey(to, one.name()).place()));
         progress.reached(Phase.READING, findings.candidates().size(), findings.candidates().size());
         ReadView view = Outcome.await(store.linearizableView());
-        findings.warn(one -> ReferenceRules.warning(one.publication().content()));
-        findings.warn(one -> ImportChecks.springCipher(one.publication()));
-        findings.warn(one -> ImportChecks.plainPassword(view, new ItemKey(to, one.name()), one.publication()));
+
+        findings.warn(one -> ImportChecks.warnings(view, new ItemKey(to, one.name()), one.publication()));
         ImportPlan seen = plan(caller, view, to, findings, options);
         if (ImportChecks.rejectEntries(releases.judge(view, caller), seen, findings)) {
             seen = plan(caller, view, to, findings, options);

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /** Gives the items of one export the names of the files that they came from. Not thread-safe. */
 final class ExportedFiles {
-    /** The label in which an import notes an item's file. */
-    private static final String LABEL = "file";
+    /** The label in which an import or publication notes an item's file. */
+    static final String LABEL = "file";
 
     private final Map<ItemName, String> followed;
     /** In lower case, since file systems may ignore it. Folders end with a slash. */

@@ -1,6 +1,7 @@
 package dev.roster.server.config.transfer;
 
 import dev.roster.server.config.ItemDetails;
+import dev.roster.server.config.Release;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.transfer.DocumentFile.Found;
@@ -66,7 +67,12 @@ final class FilesReader implements SourceReader {
                         followed.isPresent() && place.format() == DocumentFormat.PROPERTIES
                                 ? StandardCharsets.ISO_8859_1
                                 : null,
-                        text -> document(first, place, text, options.location()));
+                        text -> destination.item(key.getFirst()).map(Release::content)
+                                .filter(now -> followed.isPresent() && !JoinedFiles.before(first.name(), now).isEmpty())
+                                .map(now -> new Found(DocumentFormat.YAML,
+                                        JoinedFiles.replaceLast(first.name(), now, text),
+                                        place.takenFor()))
+                                .orElseGet(() -> document(first, place, text, options.location())));
             }
         });
         // Last, so that a resource never takes the name of a document. Those at the top win, as in Config server.

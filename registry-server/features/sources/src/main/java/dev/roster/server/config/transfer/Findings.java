@@ -8,7 +8,6 @@ import dev.roster.server.config.ItemDetails;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.check.ItemSchemas;
-import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.secret.DocumentSecrets;
@@ -122,7 +121,7 @@ final class Findings {
                         "at most as many");
             }
         } catch (InvalidDocumentException e) {
-            invalid.add(new FileDocument(entry, name, found.format(), found.content()));
+            invalid.add(new FileDocument(entry, name, found.format(), found.content(), Map.of()));
             addFlaw(entry, name, new ImportError(e.flaw().line(), e.flaw().column(), e.flaw().problem(),
                     e.flaw().expected()));
         } catch (InvalidArgumentException e) {
@@ -241,12 +240,8 @@ final class Findings {
         return rest.stream().filter(item -> item.outcome() == Outcome.MALFORMED).count();
     }
 
-    /** Adds the warning about each document that has one to its line in the report. */
-    void warn(Function<Candidate, Optional<DocumentError>> check) {
-        candidates.replaceAll((_, one) -> check.apply(one)
-                .map(warning -> new Candidate(one.entry(), one.name(), one.publication(),
-                        one.details(), one.encoding(),
-                        one.takenFor() + "; line " + warning.line() + ": " + warning.problem(), one.specific()))
-                .orElse(one));
+    /** Adds the warnings about each document to its line in the report. */
+    void warn(Function<Candidate, String> warnings) {
+        candidates.replaceAll((_, one) -> one.with(one.publication(), warnings.apply(one)));
     }
 }

@@ -4,16 +4,20 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.DocumentChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.spring.LintWarnings;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
@@ -22,18 +26,44 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Takes out of an import what the namespace would reject, so that it is named and the rest can be imported. */
 final class ImportChecks {
 
     private static final String CIPHER = "{cipher}";
+    private static final int MAX_HINTS = 20;
 
     private ImportChecks() {}
 
+    /** Returns the warnings about what a document changes, and the number of older ones, for the report. */
+    static String warnings(ReadView view, ItemKey item, Publication document) {
+        DocumentChange change = new DocumentChange(view, item, document);
+        List<DocumentError> all = hints(document.format(), document.content());
+        Set<String> known = new ConfigView(view).findRelease(item).filter(_ -> !all.isEmpty()).stream()
+                .flatMap(old -> hints(old.entry().format(), old.content()).stream()).map(DocumentError::problem)
+                .collect(Collectors.toSet());
+        List<DocumentError> fresh = all.stream().filter(one -> !change.isOlder(one.line(), one.problem(), known))
+                .toList();
+        int older = all.size() - fresh.size();
+        return Stream.concat(plainPassword(change).stream(), fresh.stream().limit(MAX_HINTS))
+                .map(one -> "; line " + one.line() + ", column " + one.column() + ": " + one.problem())
+                .collect(Collectors.joining())
+                + (older == 0 ? "" : "; " + older + " older warning(s) about unchanged lines");
+    }
+
+    private static List<DocumentError> hints(DocumentFormat format, String content) {
+        return Stream.of(ReferenceRules.warning(content).stream(), springCipher(format, content).stream(),
+                format.duplicateKeys(content, !SecretText.concerns(content)).stream(),
+                LintWarnings.all(format, content).stream()).flatMap(some -> some).toList();
+    }
+
     /** Returns the warning about values that were encrypted for Spring Cloud Config, whose server may have decrypted them. */
-    static Optional<DocumentError> springCipher(Publication document) {
-        List<DocumentText> values = document.content().contains(CIPHER)
-                ? DocumentTexts.find(document.format(), document.content(),
+    private static Optional<DocumentError> springCipher(DocumentFormat format, String content) {
+        List<DocumentText> values = content.contains(CIPHER)
+                ? DocumentTexts.find(format, content,
                         value -> value.startsWith(CIPHER) && !SecretText.hasToken(value)).texts()
                 : List.of();
         return values.stream().findFirst().map(first -> new DocumentError(first.line(), first.column(),
@@ -44,8 +74,8 @@ final class ImportChecks {
     }
 
     /** Returns the warning about the passwords that a document brings in plain text. */
-    static Optional<DocumentError> plainPassword(ReadView view, ItemKey item, Publication document) {
-        List<DocumentText> values = new DocumentChange(view, item, document).newPasswords();
+    private static Optional<DocumentError> plainPassword(DocumentChange change) {
+        List<DocumentText> values = change.newPasswords();
         return values.stream().findFirst().map(first -> new DocumentError(first.line(), first.column(),
                 named(values) + " in plain text. 'roster config encrypt' encrypts passwords after the import",
                 "a secret"));

@@ -17,11 +17,9 @@ import dev.roster.server.config.ItemUndo;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
-import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.secret.DocumentSecrets;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.specific.SpecificProperties;
-import dev.roster.server.config.spring.LintWarnings;
 import dev.roster.server.config.transfer.ImportOptions.ConflictChoice;
 import dev.roster.server.config.transfer.ImportReport.Documents;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
@@ -39,7 +37,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,17 +74,7 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
         ImportedItem item(@Nullable Long version, boolean staged) {
             return new ImportedItem(candidate.entry(), candidate.name().value(), outcome,
                     candidate.publication().format(), candidate.encoding(),
-                    takenFor() + (staged ? "; released in steps by the default plan" : ""), version, null);
-        }
-
-        /** Describes how the entry was interpreted, followed by its lint warnings. */
-        private String takenFor() {
-            Publication document = candidate.publication();
-            List<DocumentError> hints = new ArrayList<>(document.duplicateKeys());
-            hints.addAll(LintWarnings.of(document.format(), document.content()));
-            return candidate.takenFor() + hints.stream()
-                    .map(hint -> "; line " + hint.line() + ", column " + hint.column() + ": " + hint.problem())
-                    .collect(Collectors.joining());
+                    candidate.takenFor() + (staged ? "; released in steps by the default plan" : ""), version, null);
         }
     }
 

@@ -1,15 +1,15 @@
 package dev.roster.server.config.transfer;
 
+import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.format.DocumentFormat;
-import dev.roster.server.config.format.DocumentProperty;
-import dev.roster.server.config.spring.SpringDocuments;
-import java.util.ArrayDeque;
+import dev.roster.server.platform.Sha256;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,18 +18,27 @@ import java.util.stream.Stream;
  * imports one item for them, so they become the documents of one YAML text, in Spring's order. A comment on the line
  * between two files names them, which lets an export take them apart again.
  */
-final class JoinedFiles {
+public final class JoinedFiles {
     /** Lowest precedence first. */
     private static final List<String> EXTENSIONS = List.of("yaml", "yml", "properties");
-    private static final Pattern BETWEEN = Pattern.compile("^--- # (\\S+) overrides (\\S+)\n", Pattern.MULTILINE);
-    private static final Pattern SEPARATOR = Pattern.compile("[#!]?---\\s*");
+    private static final Pattern BETWEEN = Pattern.compile(
+            "^--- # (\\S+) overrides (\\S+)\n|\n--- # (\\S+) overrides (\\S+) \\(no final line break\\)\n",
+            Pattern.MULTILINE);
 
     /** A file, named from the folder of the first one. */
-    record Part(String name, String text) {
+    public record Part(String name, String text) {
         DocumentFormat format() {
             return name.toLowerCase(Locale.ROOT).endsWith(".properties")
                     ? DocumentFormat.PROPERTIES
                     : DocumentFormat.YAML;
+        }
+
+        private String toYaml() {
+            return format() == DocumentFormat.YAML ? text : PropertiesAsYaml.toYaml(text);
+        }
+
+        private Optional<String> fromYaml() {
+            return format() == DocumentFormat.YAML ? Optional.of(text) : PropertiesAsYaml.toProperties(text);
         }
     }
 
@@ -51,16 +60,16 @@ final class JoinedFiles {
     }
 
     /** Returns the text of the item for valid files, of which later ones win. */
-    static String join(List<Part> parts) {
+    public static String join(List<Part> parts) {
         StringBuilder text = new StringBuilder();
         Part previous = null;
         for (Part part : parts) {
             if (previous != null) {
-                text.append(text.isEmpty() || text.charAt(text.length() - 1) == '\n' ? "" : "\n").append("--- # ")
-                        .append(part.name).append(" overrides ").append(previous.name).append('\n');
+                boolean ended = text.isEmpty() || text.charAt(text.length() - 1) == '\n';
+                text.append((ended ? "--- # %s overrides %s\n" : "\n--- # %s overrides %s (no final line break)\n")
+                        .formatted(part.name, previous.name));
             }
-            text.append(
-                    part.format() == DocumentFormat.YAML ? part.text : convert(DocumentFormat.PROPERTIES, part.text));
+            text.append(part.toYaml());
             previous = part;
         }
         return text.toString();
@@ -68,8 +77,36 @@ final class JoinedFiles {
 
     /** Returns the names of the files that a text was joined from; none for any other text. */
     static List<String> names(String text) {
-        return BETWEEN.matcher(text).results().flatMap(line -> Stream.of(line.group(2), line.group(1))).distinct()
+        return BETWEEN.matcher(text).results().flatMap(line -> Stream.of(2, 1, 4, 3).map(line::group))
+                .filter(Objects::nonNull).distinct()
                 .toList();
+    }
+
+    /** Returns the start of a text that comes from other files than the last one; empty if that has another path. */
+    public static String before(String path, String text) {
+        return BETWEEN.matcher(text).results().reduce((_, last) -> last)
+                .filter(line -> ("/" + path).toLowerCase(Locale.ROOT).endsWith(
+                        "/" + Objects.requireNonNullElse(line.group(1), line.group(3)).toLowerCase(Locale.ROOT)))
+                .map(line -> text.substring(0, line.end())).orElse("");
+    }
+
+    /** Returns the text of an item in which its last file has a new text. */
+    static String replaceLast(String path, String joined, String text) {
+        return before(path, joined) + new Part(path, text).toYaml();
+    }
+
+    /** Returns a version as the file that Git has for its item, without the files that are joined to it. */
+    public static Release ownFile(String path, Release release) {
+        ReleaseEntry entry = release.entry();
+        int start = entry.format() == DocumentFormat.YAML ? before(path, release.content()).length() : 0;
+        Part part = new Part(path, release.content().substring(start));
+        return start == 0
+                ? release
+                : part.fromYaml().map(text -> new Release(release.item(),
+                        new ReleaseEntry(entry.version(), entry.action(), part.format(), Sha256.hex(text),
+                                entry.restoredVersion(), entry.comment(), entry.publishedAt(), entry.publishedBy(),
+                                entry.revision()),
+                        text, release.references())).orElse(release);
     }
 
     /** Returns the files that give a YAML text when they are joined; none if it has been edited into another form. */
@@ -80,64 +117,12 @@ final class JoinedFiles {
             return List.of();
         }
         List<Part> parts = IntStream.range(0, texts.length).mapToObj(i -> new Part(names.get(i), texts[i]))
-                .map(part -> part.format() == DocumentFormat.YAML
-                        ? part
-                        : new Part(part.name, convert(DocumentFormat.YAML, part.text)))
+                .flatMap(part -> part.fromYaml().map(own -> new Part(part.name, own)).stream())
                 .toList();
         try {
             return join(parts).equals(text) ? parts : List.of();
         } catch (MalformedEntryException e) {
             return List.of();
         }
-    }
-
-    /** Writes properties as flat YAML or the reverse, line by line, with their comments and documents. */
-    private static String convert(DocumentFormat from, String text) {
-        SpringDocuments loaded = SpringDocuments.load(from, text);
-        boolean toYaml = from == DocumentFormat.PROPERTIES;
-        if (toYaml && !loaded.complete()) {
-            throw new MalformedEntryException(
-                    ImportError.of("has a properties file beside it that cannot be read in full",
-                            "fewer properties, or one file"));
-        }
-        Deque<DocumentProperty> open = loaded.documents().stream()
-                .flatMap(document -> document.properties().values().stream())
-                .collect(Collectors.toCollection(ArrayDeque::new));
-        String separator = toYaml ? "---\n" : "#---\n";
-        StringBuilder result = new StringBuilder();
-        int document = open.isEmpty() ? 0 : open.getFirst().document();
-        boolean continued = false;
-        List<String> lines = text.lines().toList();
-        for (int number = 1; number <= lines.size(); number++) {
-            String line = lines.get(number - 1);
-            String start = line.stripLeading();
-            boolean isComment = !continued && (start.isEmpty() || start.startsWith("#") || start.startsWith("!"));
-            if (!continued && SEPARATOR.matcher(line).matches() && !open.isEmpty()
-                    && open.getFirst().document() > document) {
-                result.append(separator);
-                document = open.getFirst().document();
-            } else if (isComment) {
-                // YAML has more kinds of line breaks.
-                result.append(start.startsWith("!") ? "#" : "")
-                        .append(start.replaceAll("[\\p{Cc}\\u2028\\u2029&&[^\\t]]", " "))
-                        .append('\n');
-            }
-            continued = !isComment && UnnamedFormat.isContinued(line);
-            while (!open.isEmpty() && (open.getFirst().line() <= number || number == lines.size())) {
-                DocumentProperty property = open.removeFirst();
-                result.append(property.document() > document ? separator : "").append(entry(property, toYaml));
-                document = property.document();
-            }
-        }
-        return result.toString();
-    }
-
-    private static String entry(DocumentProperty property, boolean yaml) {
-        if (yaml) {
-            return ConfigExports.quoted(property.path()) + ": " + ConfigExports.quoted(property.value()) + "\n";
-        }
-        PropertiesText text = new PropertiesText();
-        text.add(property.path(), property.value());
-        return text.toString();
     }
 }

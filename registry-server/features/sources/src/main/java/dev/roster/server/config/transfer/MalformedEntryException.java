@@ -1,7 +1,7 @@
 package dev.roster.server.config.transfer;
 
 /** One entry of an archive cannot be read; the others can. */
-final class MalformedEntryException extends RuntimeException {
+public final class MalformedEntryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient ImportError flaw;

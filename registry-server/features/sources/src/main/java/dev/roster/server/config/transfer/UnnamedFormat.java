@@ -76,7 +76,7 @@ final class UnnamedFormat {
         return ' ';
     }
 
-    static boolean isContinued(String line) {
+    private static boolean isContinued(String line) {
         int backslashes = 0;
         while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {
             backslashes++;

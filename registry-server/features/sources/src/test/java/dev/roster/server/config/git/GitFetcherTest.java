@@ -73,10 +73,10 @@ class GitFetcherTest extends GitFixture {
                         "chart/templates/pod.yaml", "{{ if }}: a: b", "logo.png", "\0", ".github/ci.yml", "a: b: c"));
 
         assertThat(items()).containsOnlyKeys("orders", "orders.yml", "nginx.conf", "chart.templates.pod.yaml")
-                .containsEntry("orders", "a=é");
+                .hasEntrySatisfying("orders",
+                        text -> assertThat(text).startsWith("a: '{cipher}0af3'").endsWith("\"a\": \"é\""));
         assertThat(standing().applied().notes()).extracting(FileWarning::file).containsExactly("logo.png",
-                "orders.properties",
-                "orders.yml");
+                "orders.properties");
 
         push(Map.of("orders.properties", GitHost.DELETED));
         assertThat(items()).doesNotContainKey("orders.yml").containsEntry("orders", "a: '{cipher}0af3'");
