@@ -2334,7 +2334,7 @@ paths:
               schema: {$ref: '#/components/schemas/ConfigFileList'}
               example:
                 documents:
-                  - {entry: application.yml, item: orders, format: yaml, content: 'retries: 3'}
+                  - {entry: application.yml, item: orders, format: yaml, content: 'retries: 3', labels: {file: orders/application.yml}}
                 rest:
                   - {entry: README.md, outcome: ignored, takenFor: no extension of a document}
         '400': {$ref: '#/components/responses/InvalidDocument'}
