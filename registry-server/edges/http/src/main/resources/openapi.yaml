@@ -12577,7 +12577,7 @@ components:
         column: {type: integer, format: int32, minimum: 1}
     EffectiveProperty:
       type: object
-      required: [name, chosen, overridden, open]
+      required: [name, chosen, overridden, open, otherNames]
       properties:
         name: {type: string}
         chosen: {$ref: '#/components/schemas/PropertyOrigin', description: The value that wins}
