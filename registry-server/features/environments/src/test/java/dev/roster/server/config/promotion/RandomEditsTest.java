@@ -145,8 +145,7 @@ class RandomEditsTest extends PromotionFixture {
             Set<String> revealed = new HashSet<>(lines(second.text()));
             lines(first.text()).forEach(revealed::remove);
             assertLinesStay(IntStream.range(0, all.size())
-                    .filter(i -> !writesAnew || owners.get(i).name().isEmpty()
-                            || !undone.contains(BoundText.unit(owners.get(i).name())))
+                    .filter(i -> !writesAnew || !undone.contains(BoundText.unit(owner(owners, i))))
                     .mapToObj(all::get)
                     .filter(line -> Collections.frequency(staying, line) == 1 && Collections.frequency(all, line) == 1
                             && !revealed.contains(line) && rewritten.stream().noneMatch(line::contains)),
@@ -302,13 +301,14 @@ class RandomEditsTest extends PromotionFixture {
     private static void assertOtherLinesStay(ModelDocument model, List<String> edited, String result) {
         List<Line> lines = model.lines();
         List<String> texts = lines(model.text());
-        assertLinesStay(IntStream.range(0, lines.size()).filter(i -> {
-            String owner = lines.stream().skip(i).map(Line::name).filter(name -> !name.isEmpty()).findFirst()
-                    .orElse("");
-            return owner.isEmpty()
-                    ? false
-                    : !covers(edited, owner) && (!lines.get(i).name().isEmpty() || lines.get(i).text().contains("# "));
-        }).mapToObj(texts::get), false, result);
+        assertLinesStay(IntStream.range(0, lines.size()).filter(i -> !covers(edited, owner(lines, i))
+                && (!lines.get(i).name().isEmpty() || lines.get(i).text().contains("# "))).mapToObj(texts::get), false,
+                result);
+    }
+
+    /** Returns the property of a line, or else of the next one that has one. */
+    private static String owner(List<Line> lines, int index) {
+        return lines.stream().skip(index).map(Line::name).filter(name -> !name.isEmpty()).findFirst().orElse("none");
     }
 
     private static void assertLinesStay(Stream<String> lines, boolean mayMove, String result) {
