@@ -272,7 +272,9 @@ class FileEntrancesTest extends CommandTest {
             roster(0, "config set orders both=edited");
             assertThat(host.read("orders.properties")).isEqualTo(properties.replace("properties", "edited"));
             assertGivesWhatSpringGives(host);
-            assertThat(roster(1, "config set orders old=edited")).contains("orders.yaml");
+            roster(0, "config rollback orders --to=1");
+            assertThat(host.read("orders.properties")).isEqualTo(properties);
+            assertThat(roster(1, "config set orders old=edited")).contains("only the file orders.properties");
             roster(0, "config set orders.yaml old=edited");
             assertGivesWhatSpringGives(host);
 

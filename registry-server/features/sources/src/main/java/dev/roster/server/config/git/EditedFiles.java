@@ -51,7 +51,7 @@ final class EditedFiles {
             requireEditable(path, files.get(path));
             if (version.entry().action() == Action.DELETED) {
                 deleted.add(path);
-            } else if (bringsBackAnotherFormat(path, version)) {
+            } else if (bringsBackAnotherFormat(path, JoinedFiles.ownFile(path, version))) {
                 deleted.add(path);
                 written.put(add(newPath(path.substring(0, path.lastIndexOf('.')), version.entry().format())), version);
             } else {
@@ -67,12 +67,12 @@ final class EditedFiles {
     private void requireOwnChange(ReadView view, String path, Release version) {
         String next = JoinedFiles.before(path, version.content());
         String stem = path.substring(0, path.lastIndexOf('.') + 1);
-        List<String> others = tracked.keySet().stream().filter(other -> !other.equals(path) && other.startsWith(stem))
-                .toList();
-        if (!next.isEmpty() && others.stream().noneMatch(written::containsKey) && new ConfigView(view)
+        boolean together = written.keySet().stream().anyMatch(other -> !other.equals(path) && other.startsWith(stem));
+        if (!next.isEmpty() && !together && new ConfigView(view)
                 .findRelease(version.item()).filter(now -> now.content().startsWith(next)).isEmpty()) {
             throw new FollowsGitException(namespace, "item " + version.item().name() + " changes only the file " + path
-                    + ", its last part. For the rest, change the item of " + String.join(" or ", others));
+                    + ", its last part. For the rest, change the item of the other file, such as "
+                    + stem + "yml");
         }
     }
 
@@ -107,7 +107,8 @@ final class EditedFiles {
     private String addFile(ReadView view, Release version) {
         DocumentFormat format = version.entry().format();
         return add(TrackedFile.formerPath(view, namespace, version.item().name())
-                .filter(former -> format == DocumentFormat.TEXT || format == Layout.format(former))
+                .filter(former -> format == DocumentFormat.TEXT
+                        || JoinedFiles.ownFile(former, version).entry().format() == Layout.format(former))
                 .orElseGet(() -> newPath(version.item().name().value(), format)));
     }
 
