@@ -11082,7 +11082,7 @@ components:
         count: {type: integer, format: int32}
     SearchResult:
       type: object
-      required: [revision, counts, services, instances, items, properties, searchedItems]
+      required: [revision, counts, services, instances, items, properties, searchedItems, readers]
       properties:
         revision: {type: integer, format: int64, description: 'The store revision that this shows at least'}
         counts: {type: array, items: {$ref: '#/components/schemas/HitCount'}, description: 'How many hits there are, those that are not listed included; by namespace, without those that have none'}
@@ -11103,7 +11103,7 @@ components:
         newest: {type: boolean, description: 'False if only an earlier build reads it, which may still run'}
     HitCount:
       type: object
-      required: [namespace, services, instances, items, properties]
+      required: [namespace, services, instances, items, properties, readers]
       properties:
         namespace: {type: string, description: 'The namespace'}
         services: {type: integer, format: int32, description: 'How many services'}
@@ -11900,7 +11900,7 @@ components:
         reason: {type: string, description: Why it is deprecated}
     ConfigCheck:
       type: object
-      required: [publishable, findings, hints, overrides, uncertainLines, forecasts]
+      required: [publishable, findings, hints, overrides, uncertainLines, forecasts, olderWarnings]
       properties:
         publishable: {type: boolean, description: Whether it would be accepted}
         findings: {type: array, items: {$ref: '#/components/schemas/ConfigFinding'}}
@@ -12163,51 +12163,51 @@ components:
     TextEditRequest:
       type: object
       additionalProperties: false
-      required: [format, content]
-      description: Has exactly one of `replace`, `merge` and `flags`
+      description: Needs `format`, `content` and exactly one of `replace`, `merge` and `flags`
       properties:
         format: {$ref: '#/components/schemas/ConfigFormat'}
         content: {type: string}
-        replace:
-          type: object
-          additionalProperties: false
-          required: [value, with]
-          description: Replaces a text within values, but not within keys, comments or secrets. Case matters.
-          properties:
-            value: {type: string, minLength: 1, maxLength: 200}
-            with: {type: string, maxLength: 200}
-            inside: {type: boolean, default: false, description: Also within a longer word or number}
-        merge:
-          type: object
-          additionalProperties: false
-          required: [base, theirs]
-          description: |
-            Adds the changes from `base` to `theirs`. Where an edit would be lost, overridden or duplicated, the result has both texts between the
-            lines `<<<<<<< yours`, `======= theirs` and `>>>>>>> end`. If a text has a syntax error, only lines are compared.
-          properties: {base: {type: string}, theirs: {type: string}}
-        flags:
-          type: object
-          additionalProperties: false
-          required: [path]
-          description: Sets or removes a field of a flag set. A list of flags is addressed by their keys too.
-          properties:
-            path: {type: array, minItems: 1, maxItems: 3, items: {type: string}, description: 'Such as `flags`, the key of a flag, and `state`'}
-            json: {type: string, description: 'The value as JSON; without it, the field is removed'}
+        replace: {$ref: '#/components/schemas/TextEditReplace'}
+        merge: {$ref: '#/components/schemas/TextEditMerge'}
+        flags: {$ref: '#/components/schemas/TextEditFlags'}
     EditedText:
       type: object
       required: [content, conflicts, replaced, places]
       properties:
         content: {type: string}
         conflicts: {type: integer, format: int32, description: At how many places a merge has left both texts between marker lines}
-        replaced: {type: integer, description: How often a value was replaced}
+        replaced: {type: integer, format: int32, description: How often a value was replaced}
         places:
           type: array
           maxItems: 10
           description: The first of these places, with the text to their left and right
-          items:
-            type: object
-            required: [line, left, right]
-            properties: {line: {type: integer}, left: {type: string}, right: {type: string}}
+          items: {$ref: '#/components/schemas/EditedPlace'}
+    TextEditReplace:
+      type: object
+      additionalProperties: false
+      description: Replaces a text within values, but not within keys, comments or secrets. Case matters.
+      properties:
+        value: {type: string, minLength: 1, maxLength: 200, description: Required}
+        with: {type: string, maxLength: 200, description: Required}
+        inside: {type: boolean, default: false, description: Also within a longer word or number}
+    TextEditMerge:
+      type: object
+      additionalProperties: false
+      description: |
+        Adds the changes from `base` to `theirs`. Where an edit would be lost, overridden or duplicated, the result has both texts between the
+        lines `<<<<<<< yours`, `======= theirs` and `>>>>>>> end`. If a text has a syntax error, only lines are compared.
+      properties: {base: {type: string, description: Required}, theirs: {type: string, description: Required}}
+    TextEditFlags:
+      type: object
+      additionalProperties: false
+      description: Sets or removes a field of a flag set. A list of flags is addressed by their keys too.
+      properties:
+        path: {type: array, minItems: 1, maxItems: 3, items: {type: string}, description: 'Required. Such as `flags`, the key of a flag, and `state`'}
+        json: {type: string, description: 'The value as JSON; without it, the field is removed'}
+    EditedPlace:
+      type: object
+      required: [line, left, right]
+      properties: {line: {type: integer, format: int32}, left: {type: string}, right: {type: string}}
     PropertyVersion:
       type: object
       required: [version]

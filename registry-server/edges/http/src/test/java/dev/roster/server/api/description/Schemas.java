@@ -1,13 +1,15 @@
 package dev.roster.server.api.description;
 
-import dev.roster.api.registry.InstanceChange;
 import static dev.roster.server.api.description.Description.list;
 import static dev.roster.server.api.description.Description.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.config.EditedText;
+import dev.roster.api.config.TextEditRequest;
 import dev.roster.api.registry.BulkResult;
 import dev.roster.api.registry.HeartbeatRequest;
+import dev.roster.api.registry.InstanceChange;
 import dev.roster.api.security.AccessReport;
 import dev.roster.api.watch.WatchRequest;
 import java.lang.reflect.AnnotatedElement;
@@ -30,7 +32,9 @@ final class Schemas {
     private static final Map<Class<?>, String> NAMES = Map.of(WatchRequest.Target.class, "WatchTarget",
             ClusterStatus.Member.class, "ClusterMember", HeartbeatRequest.Target.class, "HeartbeatTarget",
             BulkResult.Change.class, "BulkChange", AccessReport.Holder.class, "AccessHolder",
-            InstanceChange.class, "InstanceHistoryEntry");
+            InstanceChange.class, "InstanceHistoryEntry", TextEditRequest.Replace.class, "TextEditReplace",
+            TextEditRequest.Merge.class, "TextEditMerge", TextEditRequest.Flags.class, "TextEditFlags",
+            EditedText.Place.class, "EditedPlace");
 
     private final Description description;
 
@@ -59,7 +63,8 @@ final class Schemas {
             checkType(place, component.getGenericType(), map(properties.get(component.getName())));
         }
         boolean request = type.getSimpleName().endsWith("Request") || type.getSimpleName().endsWith("Registration")
-                || type == WatchRequest.Target.class || type == HeartbeatRequest.Target.class;
+                || type == WatchRequest.Target.class || type == HeartbeatRequest.Target.class
+                || type.getEnclosingClass() == TextEditRequest.class;
         assertThat(schema.get("additionalProperties")).as(nameOf(type)).isEqualTo(request ? false : null);
     }
 
