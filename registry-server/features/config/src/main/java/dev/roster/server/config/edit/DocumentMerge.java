@@ -1,5 +1,6 @@
 package dev.roster.server.config.edit;
 
+import dev.roster.server.config.edit.KeyOrder.Group;
 import dev.roster.server.config.edit.KeyOrder.MapKey;
 import dev.roster.server.config.edit.SettingsText.Slot;
 import dev.roster.server.config.format.DocumentProperty;
@@ -34,6 +35,7 @@ public final class DocumentMerge {
     /** The merged lines, with the target's where they collide; null if they are no usable text. */
     private final @Nullable SettingsText merged;
     private final boolean collides;
+    private final Map<Group, Boolean> reordered = new HashMap<>();
 
     public DocumentMerge(SettingsText base, SettingsText source, SettingsText target) {
         this.base = base;
@@ -77,7 +79,17 @@ public final class DocumentMerge {
     /** Returns whether the target has changed a setting too, or has set it once more. In a list, only the same elements count. */
     public boolean isContested(Slot slot) {
         return (!target.agrees(base, slot) && !mergesElements(slot))
-                || (target.repeated().contains(slot) && !base.repeated().contains(slot));
+                || (target.repeated().contains(slot) && !base.repeated().contains(slot)) || respellsReorderedMap(slot);
+    }
+
+    /** A map that is written anew would get the source's order. */
+    private boolean respellsReorderedMap(Slot slot) {
+        Setting old = base.get(slot);
+        Setting next = source.get(slot);
+        return old != null && next != null && !old.name().equals(next.name())
+                && KeyOrder.keysOf(slot, old).stream().map(MapKey::group)
+                        .anyMatch(group -> !next.name().startsWith(group.parent())
+                                && reordered.computeIfAbsent(group, _ -> !target.order().agrees(base.order(), group)));
     }
 
     private boolean mergesElements(Slot slot) {
