@@ -1,9 +1,12 @@
 package dev.roster.server.config.git;
 
+import dev.roster.internal.DecodedText;
+import dev.roster.internal.MalformedTextException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.FollowsGitException;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.format.DocumentFormat;
@@ -15,6 +18,7 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -36,6 +40,7 @@ final class EditedFiles {
     private final Map<String, TrackedFile> tracked;
     private final Set<String> paths = new HashSet<>();
     private final Map<String, Release> written = new TreeMap<>();
+    private final Set<String> inLatin1 = new HashSet<>();
     private final Set<String> deleted = new TreeSet<>();
 
     EditedFiles(ReadView view, NamespaceName namespace, Branch branch, List<Release> versions) {
@@ -61,6 +66,8 @@ final class EditedFiles {
         versions.forEach(
                 version -> requireOwnChange(view, Objects.requireNonNull(byItem.get(version.item().name())), version));
         paths.removeAll(deleted);
+        written.keySet().stream().filter(path -> path.endsWith(".properties") && files.containsKey(path)
+                && isLatin1(branch, Objects.requireNonNull(files.get(path)))).forEach(inLatin1::add);
     }
 
     /** What an item has from the files that are joined to its own changes only together with one of them. */
@@ -156,10 +163,31 @@ final class EditedFiles {
         }
     }
 
-    /** Returns texts by path. */
-    Map<String, String> written() {
-        return written.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, file -> file.getValue().content()));
+    /** Returns contents by path. */
+    Map<String, byte[]> written() {
+        return written.keySet().stream().collect(Collectors.toMap(path -> path, this::bytes));
+    }
+
+    /** Properties in ISO 8859-1 stay so, since Spring reads such files that way. */
+    private byte[] bytes(String path) {
+        String text = Objects.requireNonNull(written.get(path)).content();
+        if (!inLatin1.contains(path)) {
+            return text.getBytes(StandardCharsets.UTF_8);
+        }
+        if (!StandardCharsets.ISO_8859_1.newEncoder().canEncode(text)) {
+            throw new FollowsGitException(namespace, "the file " + path
+                    + " is in ISO 8859-1, which lacks a character of the new text. Write it as a Unicode escape");
+        }
+        return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private static boolean isLatin1(Branch branch, Entry file) {
+        try {
+            branch.read(file, Publication.MAX_CONTENT_BYTES).ifPresent(bytes -> DecodedText.of(bytes, null));
+            return false;
+        } catch (MalformedTextException e) {
+            return true;
+        }
     }
 
     boolean isWritten(String path) {
@@ -177,7 +205,7 @@ final class EditedFiles {
         deleted.forEach(path -> Optional.ofNullable(tracked.get(path))
                 .ifPresent(file -> operations.add(TrackedFile.rememberPath(namespace, file.item(), path))));
         written.forEach((path, version) -> operations.add(new PutKey(GitKeys.file(namespace, path),
-                new TrackedFile(version.item().name(), branch.blobId(version.content())).toValue())));
+                new TrackedFile(version.item().name(), branch.blobId(bytes(path))).toValue())));
         return operations;
     }
 }

@@ -47,15 +47,15 @@ public interface Repositories {
         Optional<byte[]> read(Entry file, int maxBytes);
 
         /** Returns the id that Git gives to a content. */
-        String blobId(String content);
+        String blobId(byte[] content);
 
         /**
          * Pushes a commit, unless the branch has moved since it was fetched.
          *
-         * @param written texts by path
+         * @param written contents by path
          * @throws dev.roster.server.store.StoreException.OutcomeUnknownException if it was sent but no response came
          */
-        Commit push(Map<String, String> written, Set<String> deleted, String author, String message, Instant at);
+        Commit push(Map<String, byte[]> written, Set<String> deleted, String author, String message, Instant at);
 
         @Override
         void close();

@@ -1,7 +1,5 @@
 package dev.roster.server.config.git.jgit;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.roster.server.config.git.Commit;
 import dev.roster.server.config.git.Fetch.FailedException;
 import dev.roster.server.config.git.Repositories;
@@ -172,14 +170,14 @@ final class FetchedBranch implements Repositories.Branch {
     }
 
     @Override
-    public String blobId(String content) {
+    public String blobId(byte[] content) {
         try (ObjectInserter ids = new ObjectInserter.Formatter()) {
-            return ids.idFor(Constants.OBJ_BLOB, content.getBytes(UTF_8)).name();
+            return ids.idFor(Constants.OBJ_BLOB, content).name();
         }
     }
 
     @Override
-    public Commit push(Map<String, String> written, Set<String> deleted, String author, String message, Instant at) {
+    public Commit push(Map<String, byte[]> written, Set<String> deleted, String author, String message, Instant at) {
         AtomicBoolean mayBeSent = new AtomicBoolean(true);
         try (ObjectInserter inserter = clone.newObjectInserter()) {
             CommitBuilder builder = new CommitBuilder();
@@ -204,15 +202,15 @@ final class FetchedBranch implements Repositories.Branch {
         }
     }
 
-    private ObjectId editTree(ObjectInserter inserter, Map<String, String> written, Set<String> deleted)
+    private ObjectId editTree(ObjectInserter inserter, Map<String, byte[]> written, Set<String> deleted)
             throws IOException {
         String prefix = folder.isEmpty() ? "" : folder + "/";
         requireSmallTree();
         DirCache index = DirCache.read(reader, tip.getTree());
         DirCacheEditor editor = index.editor();
         deleted.forEach(path -> editor.add(new DirCacheEditor.DeletePath(prefix + path)));
-        for (Map.Entry<String, String> file : written.entrySet()) {
-            ObjectId blob = inserter.insert(Constants.OBJ_BLOB, file.getValue().getBytes(UTF_8));
+        for (Map.Entry<String, byte[]> file : written.entrySet()) {
+            ObjectId blob = inserter.insert(Constants.OBJ_BLOB, file.getValue());
             editor.add(new DirCacheEditor.PathEdit(prefix + file.getKey()) {
                 @Override
                 public void apply(DirCacheEntry entry) {
