@@ -188,6 +188,44 @@ class FileEntrancesTest extends CommandTest {
     }
 
     @Test
+    void theFolderConfigIsReadTogetherWithItsParent() throws IOException {
+        save("repo/application.yml", "a: top\nb: top\n");
+        save("repo/config/application.yml", "a: config\n");
+        save("repo/config/orders.yml", "c: 1\n");
+
+        roster(0, "config import ./repo");
+
+        assertThat(items(namespace)).containsExactly("application", "orders");
+        assertThat(effective("")).containsEntry("a", "config").containsEntry("b", "top");
+        roster(0, "config diff ./repo --exit-code");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"properties", "yml"})
+    void aPlaceholderOfTheBuildIsNamedAsTheCause(String extension) throws IOException {
+        save("shop/pom.xml", "<project/>");
+        save("shop/src/main/resources/application." + extension, "mail: a@b\nversion: @project.version@\n");
+
+        assertThat(roster(1, "config check ./shop")).contains("resource filtering");
+    }
+
+    @Test
+    void anEditKeepsTheEncodingOfPropertiesInGit() {
+        try (GitHost host = new GitHost()) {
+            host.commit(Map.of("orders.properties", GitHost.LATIN_1 + "a=café\nb=1\n"));
+            follow(host, namespace, "'edits': 'commit', ");
+            String before = host.read("orders.properties");
+
+            roster(0, "config set orders b=2");
+
+            assertThat(host.read("orders.properties")).isEqualTo(before.replace("b=1", "b=2"));
+            assertThat(roster(1, "config set orders b=订单")).contains("ISO 8859-1");
+        } finally {
+            admin().call("DELETE", "/git", "");
+        }
+    }
+
+    @Test
     void aProjectGivesTheItemsOfItsApplications() throws IOException {
         save("shop/pom.xml", "<project/>");
         save("shop/compose.yaml", "services: {}");

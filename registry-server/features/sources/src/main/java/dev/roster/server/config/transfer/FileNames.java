@@ -164,7 +164,10 @@ final class FileNames {
         if (!location.selected() && UnrelatedFiles.isOfBuild(path)) {
             return Place.skipped("belongs to a build tool");
         }
-        Name name = file == null ? new Name(null, "") : document(folder, file.stem(), options);
+        // Spring reads config/ together with the folder above it. An item that has that folder in its name stays.
+        boolean isBeside = file != null && folder.equals("config") && options.searchPaths() == null
+                && !Boolean.TRUE.equals(options.keepFolder()) && destination.item(name(folder, file.stem())).isEmpty();
+        Name name = file == null ? new Name(null, "") : document(isBeside ? "" : folder, file.stem(), options);
         if (file != null && name.value != null) {
             String extended = name.value + entry.name().substring(file.stem().length());
             if (location.selected()) {
@@ -173,7 +176,7 @@ final class FileNames {
                         : name.value, name.takenFor, path);
             }
             return new Place(options.keepExtensions() ? extended : name.value, file.format(), name.takenFor, path,
-                    entry.folder() + "/" + file.stem(), false);
+                    (isBeside ? "" : entry.folder()) + "/" + file.stem(), false);
         }
         if (JoinedFiles.isSpringFile(entry.name())) {
             return Place.skipped(name.takenFor);

@@ -1,6 +1,7 @@
 package dev.roster.server.config.transfer;
 
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.format.LineIndex;
 import dev.roster.server.config.spring.SpringDocuments;
 import dev.roster.server.config.spring.SpringName;
 import java.util.ArrayList;
@@ -25,6 +26,9 @@ final class SpringProject {
     /** Highest precedence first. */
     private static final List<String> NAMES = List.of("roster.config.name", "spring.application.name");
     private static final Pattern WITH_DEFAULT = Pattern.compile("\\$\\{[^:{}]+:([^{}]+)}");
+
+    private static final Pattern BUILD_PLACEHOLDER = Pattern
+            .compile("(?m)^[^#!\\r\\n]*?[\\s=:'\"/-]@[A-Za-z][\\w.-]*+@(?!\\w)");
 
     private final SourceOptions options;
     private final Destination destination;
@@ -75,6 +79,7 @@ final class SpringProject {
         if (!file.group("stem").equals(FileNames.SHARED)) {
             return FileNames.Place.skipped("read before the application connects to Roster");
         }
+        requireNoBuildPlaceholder(entry);
         String module = file.group("module");
         String profile = Objects.requireNonNullElse(file.group("profile"), "");
         Optional<String> declared = names.computeIfAbsent(module, this::declaredName);
@@ -82,6 +87,16 @@ final class SpringProject {
         return new FileNames.Place(application + profile, DocumentFile.of(entry.name()).orElseThrow().format(),
                 "file of the application " + application + (declared.isPresent() ? "" : ", named after its folder"),
                 entry.path(), module, false);
+    }
+
+    /** In an item it would override the value that the build has put into the jar. */
+    private void requireNoBuildPlaceholder(ArchiveEntry entry) {
+        String text = entry.text(ImportLimits.MAX_DOCUMENT_BYTES, options.encoding()).text();
+        BUILD_PLACEHOLDER.matcher(text).results().findFirst().ifPresent(found -> {
+            throw new MalformedEntryException(new ImportError(new LineIndex(text).line(found.start()), 1,
+                    "has a placeholder between two @ signs, which only Maven's resource filtering fills in",
+                    "a copy of the file without that line"));
+        });
     }
 
     /** The files that were not sent may have another name, so the folder counts only if the namespace confirms it. */
