@@ -11,6 +11,7 @@ import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.effective.EffectiveConfigs;
+import dev.roster.server.config.git.GitSource;
 import dev.roster.server.config.promotion.Differences.Item;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import dev.roster.server.config.promotion.Differences.Property;
@@ -99,6 +100,7 @@ public final class Promotions {
             throw new InvalidArgumentException("revision", null, "the revision of the comparison or preview you saw");
         }
         Workspace space = open(caller, route, selection);
+        GitSource.requireEdits(space.view, route.to());
         PromotionPlan plan = new PromotionPlan(space, selection);
         List<ItemChange> changes = plan.changes(comment(route));
         plan.showAsStored(changes, changeSets.preview(space.view, caller, route.to(), changes));

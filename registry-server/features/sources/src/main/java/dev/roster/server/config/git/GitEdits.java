@@ -13,7 +13,6 @@ import dev.roster.server.config.Upstream;
 import dev.roster.server.config.git.Fetch.Cause;
 import dev.roster.server.config.git.Fetch.FailedException;
 import dev.roster.server.config.git.Fetch.Failure;
-import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.security.AuditContext;
@@ -101,10 +100,7 @@ public final class GitEdits implements Upstream {
     }
 
     private static void requirePushable(NamespaceName namespace, GitSource source, List<Release> versions) {
-        if (source.settings().edits() == Edits.REFUSE) {
-            throw new FollowsGitException(namespace,
-                    "change the files in the branch " + source.location().branch() + " of " + source.location().url());
-        }
+        source.requireEdits(namespace);
         for (Release version : versions) {
             if (version.entry().action() == Action.STAGED) {
                 throw new FollowsGitException(namespace,
