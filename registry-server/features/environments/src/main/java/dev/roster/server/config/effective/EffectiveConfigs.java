@@ -32,6 +32,7 @@ import dev.roster.server.store.Store;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -166,7 +167,7 @@ public final class EffectiveConfigs {
         Release right = shown(view.getRelease(to, toVersion), form(caller, to.namespace(), wanted));
         DocumentProperties leftRead = properties(left);
         DocumentProperties rightRead = properties(right);
-        return Comparison.of(view.revision(), all(left, leftRead), all(right, rightRead),
+        return Comparison.of(view.revision(), all(left, leftRead, rightRead), all(right, rightRead, rightRead),
                 leftRead.complete() && rightRead.complete());
     }
 
@@ -188,7 +189,7 @@ public final class EffectiveConfigs {
         SpringDocuments loaded = documents.read(next);
         DocumentProperties before = properties(current);
         DocumentProperties after = properties(next, loaded);
-        Map<String, Origin> to = all(next, after);
+        Map<String, Origin> to = all(next, after, after);
         to.replaceAll((_, one) -> one.value().contains(SecretText.MARK)
                 ? new Origin(SecretText.MASK, one.item(), one.version(), false, one.line(), one.column())
                 : one);
@@ -196,7 +197,7 @@ public final class EffectiveConfigs {
             return Optional.empty();
         }
         Comparison comparison = Comparison
-                .of(view.revision(), all(current, before), to, before.complete() && after.complete())
+                .of(view.revision(), all(current, before, after), to, before.complete() && after.complete())
                 .cutTo(MAX_DRAFT_DIFFERENCES);
         Set<String> names = comparison.differences().stream().map(Comparison.Difference::name)
                 .collect(Collectors.toSet());
@@ -308,11 +309,32 @@ public final class EffectiveConfigs {
         return chosen;
     }
 
-    /** Returns all properties of a version. Those of later documents get the document number as a suffix. */
-    private static Map<String, Origin> all(Release release, DocumentProperties read) {
+    /**
+     * Returns all properties of a version. Those of later documents get the document number as a suffix, which is that in the
+     * newer version, since sections come and go.
+     */
+    private static Map<String, Origin> all(Release release, DocumentProperties read, DocumentProperties newer) {
+        Map<List<Object>, DocumentProperty> successors = byConditions(newer);
+        Set<String> taken = newer.properties().stream().map(EffectiveConfigs::numbered).collect(Collectors.toSet());
         Map<String, Origin> all = new TreeMap<>();
-        for (DocumentProperty property : read.properties()) {
-            all.put(numbered(property), EffectiveReading.origin(release, property));
+        byConditions(read).forEach((key, property) -> all.put(successors.containsKey(key)
+                ? numbered(successors.get(key))
+                : numbered(property) + (taken.contains(numbered(property)) ? " (before)" : ""),
+                EffectiveReading.origin(release, property)));
+        return all;
+    }
+
+    /** Identifies properties by name, the conditions of their document, and how many such precede them. */
+    private static Map<List<Object>, DocumentProperty> byConditions(DocumentProperties read) {
+        Map<Integer, List<String>> conditions = read.properties().stream()
+                .filter(one -> SpringName.of(one.path()).isCondition())
+                .collect(Collectors.groupingBy(DocumentProperty::document,
+                        Collectors.mapping(DocumentProperty::value, Collectors.toList())));
+        Map<List<Object>, Integer> counts = new HashMap<>();
+        Map<List<Object>, DocumentProperty> all = new LinkedHashMap<>();
+        for (DocumentProperty one : read.properties()) {
+            List<Object> key = List.of(one.path(), conditions.getOrDefault(one.document(), List.of()));
+            all.put(List.of(key, counts.merge(key, 1, Integer::sum)), one);
         }
         return all;
     }
