@@ -37,6 +37,7 @@ class UndoApiTest extends NamespaceTest {
             yaml       | o:~  useSSL: 1~z: 1~ | o:~  use-ssl: 1~z: 1~ | o:~  use-ssl: 1~z: 2~ | o:~  useSSL: 1~z: 2~
             yaml       | w: &w 5~m: *w~z: 1~ | w: &w 9~m: *w~z: 1~ | w: &w 9~m: *w~z: 2~ | w: &w 5~m: *w~z: 2~
             yaml       | r:~- u: a~- u: b~ | r:~- u: x~- u: b~ | r:~- u: x~- u: y~ | r:~- u: a~- u: y~
+            yaml       | r:~- i: a~  u: 1~ | r:~- i: a~  u: 2~ | r:~- i: z~- i: a~  u: 2~ | r:~- i: z~- i: a~  u: 1~
             yaml       | a: 1~ | # note~a: 1~ | # note~a: 2~ | a: 2~
             properties | b=ü~z=1~ | #b=ü~z=1~ | #b=ü~z=2~ | b=ü~z=2~
             toml       | a = 1~b = 1~ | a = 2~b = 1~ | a = 2~b = 2~ | a = 1~b = 2~

@@ -97,7 +97,7 @@ public final class DocumentMerge {
             return false;
         }
         LineMerge list = LineMerge.of(elements(base, slot), elements(source, slot), elements(target, slot),
-                (_, own) -> own);
+                (_, own) -> own, true);
         // In properties, lines carry their indexes, which must have no gap. And both sides may have added an element.
         Setting result = Objects.requireNonNull(merged.get(slot));
         return list.collisions() == 0 && list.text().equals(elements(merged, slot))

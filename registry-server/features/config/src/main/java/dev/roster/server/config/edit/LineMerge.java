@@ -13,6 +13,7 @@ import org.eclipse.jgit.diff.HistogramDiff;
 import org.eclipse.jgit.diff.RawText;
 import org.eclipse.jgit.diff.RawTextComparator;
 import org.eclipse.jgit.diff.SequenceComparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A three-way merge of lines. Unlike in Git, changes of neighboring lines do not collide, since each line of a configuration is
@@ -33,7 +34,7 @@ public record LineMerge(String text, int collisions) {
         return of(base, source, target, collide, false);
     }
 
-    /** @param joins whether lines that both sides insert at one place follow each other, the target's first */
+    /** @param joins whether lines that one side inserts go before those that the other inserts or changes there; the target's first */
     static LineMerge of(String base, String source, String target, BinaryOperator<String> collide, boolean joins) {
         String newline = newline(base).equals(newline(source)) ? newline(target) : newline(source);
         RawText old = lines(base, newline);
@@ -54,8 +55,11 @@ public record LineMerge(String text, int collisions) {
             String before = old.getString(start, end, false);
             String first = one.lines.getString(oneFrom, end + one.shift, false);
             String second = other.lines.getString(otherFrom, end + other.shift, false);
-            if (joins && before.isEmpty()) {
-                text.append(second).append(second.contains(first) ? "" : first);
+            String joined = joins && !first.equals(before) && !second.equals(before)
+                    ? joined(before, first, second)
+                    : null;
+            if (joined != null) {
+                text.append(joined);
                 continue;
             }
             boolean collides = !first.equals(before) && !second.equals(before) && !first.equals(second);
@@ -68,6 +72,20 @@ public record LineMerge(String text, int collisions) {
                         ? merged.substring(0, merged.length() - newline.length())
                         : merged,
                 collisions);
+    }
+
+    /** Returns null unless the target has the source's lines already, or one side only inserts before the base's. */
+    private static @Nullable String joined(String base, String source, String target) {
+        if (!source.isEmpty() && ("\n" + target).contains("\n" + source)) {
+            return target;
+        }
+        for (List<String> sides : List.of(List.of(target, source), List.of(source, target))) {
+            if (("\n" + sides.getFirst()).endsWith("\n" + base)) {
+                String inserted = sides.getFirst().substring(0, sides.getFirst().length() - base.length());
+                return (("\n" + sides.getLast()).contains("\n" + inserted) ? "" : inserted) + sides.getLast();
+            }
+        }
+        return null;
     }
 
     /** Returns the indexes of those lines of a second list that are no part of what it has in common with the first. */
