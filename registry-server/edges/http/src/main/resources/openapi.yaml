@@ -12150,7 +12150,7 @@ components:
       additionalProperties: false
       properties:
         action: {$ref: '#/components/schemas/PropertyEditRequestAction'}
-        document: {type: integer, format: int32, description: 'From 0; the number after the last document starts a new one. By default the one in which the property wins, among those with the activation conditions of the first'}
+        document: {type: integer, format: int32, description: 'From 0; the number after the last document starts a new one. By default the one in which the property wins, among those without activation conditions, or else the first of these'}
         name: {type: string, maxLength: 1000, description: 'Required. `delete` also takes the name of a whole list or mapping'}
         value: {type: string, description: 'The value, or a comment of at most 4,000 characters; required except for `delete`'}
     PropertyEditsRequest:

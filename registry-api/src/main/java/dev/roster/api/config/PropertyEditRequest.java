@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
  * One edit of a property.
  *
  * @param action what to do; required
- * @param document the number of the document within the item; null for the one in which the property wins, among those with
- *     the activation conditions of the first
+ * @param document the number of the document within the item; null for the one in which the property wins, among those without
+ *     activation conditions, or else the first of these
  * @param name the name of the property; required
  * @param value the value, or the comment; required unless the property is deleted
  */

@@ -6,6 +6,7 @@ import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemProperties;
+import dev.roster.api.config.ItemProperty;
 import dev.roster.api.config.PropertyEditRequest;
 import dev.roster.api.config.PropertyEditsRequest;
 import dev.roster.api.config.PublishedConfig;
@@ -58,7 +59,7 @@ final class EditCommands {
         @Option(names = "--secret", description = "Store the values as secrets.")
         private boolean secret;
 
-        @Option(names = "--document", paramLabel = "NUMBER", description = "Which document of an item with several, from 1. Default: the one whose value wins, else 1.")
+        @Option(names = "--document", paramLabel = "NUMBER", description = "Which document of an item with several, from 1. Default: the one whose value wins.")
         private @Nullable Integer document;
 
         @Option(names = "--create", description = "Create the item as YAML if it does not exist.")
@@ -94,6 +95,11 @@ final class EditCommands {
             ItemProperties result = api.ask(api.post("/configs/{item}/property-edits", item).readOnly()
                     .body(new PropertyEditsRequest(format, current == null ? "" : current.content(), edits)),
                     ItemProperties.class);
+            if (current != null && document != null && document > 1 && document > api
+                    .ask(api.get("/configs/{item}/properties", item).query("limit", 1), ItemProperties.class)
+                    .conditions().size()) {
+                throw new Refused("The item " + item + " has no document " + document + ". To add one, edit its text.");
+            }
             Document next = Document.of(api, item, item, format, Objects.requireNonNull(result.content()), current);
             if (current != null) {
                 edits.forEach(edit -> remark(api, edit, result));
@@ -118,9 +124,13 @@ final class EditCommands {
                         "The item spells " + name
                                 + " otherwise, and keeps that. To correct it, add --remove with the old spelling."));
             }
-            int edited = document == null ? 0 : document - 1;
-            all.properties().stream().filter(one -> one.name().equals(name) && one.document() > edited
-                    && (document != null || !all.conditions().get(one.document()).equals(all.conditions().get(0))))
+            int edited = result.changes().stream().filter(one -> one.name().equals(name) && one.value() != null)
+                    .mapToInt(ItemProperty::document).findFirst().orElse(-1);
+            if (document == null && edited >= 0 && !result.conditions().get(edited).isEmpty()) {
+                api.terminal().err().println(Diagnostic.of(item, Diagnostic.Severity.NOTE,
+                        name + " applies only where " + result.conditions().get(edited) + " is active."));
+            }
+            all.properties().stream().filter(one -> one.name().equals(name) && edited >= 0 && one.document() > edited)
                     .forEach(one -> api.terminal().err()
                             .println(new Diagnostic(item, one.line(), 1, Diagnostic.Severity.WARNING,
                                     "A later document sets " + name + " too, and wins where it is active. --document="

@@ -123,6 +123,25 @@ class DocumentCommandsTest extends CommandTest {
     }
 
     @Test
+    void setReachesAProfileOnlyWhenAsked() {
+        String dev = "spring.config.activate.on-profile: dev\na: 1\n---\n";
+        admin().publish("orders", "yaml", dev + "b: 2\n");
+
+        roster(0, "config set orders b=9 c=3");
+        assertThat(roster(0, "config set orders a=5")).contains("only where dev is active");
+        assertThat(roster(1, "config set orders a=7 --document=3")).contains("no document 3");
+
+        assertThat(admin().content("orders")).isEqualTo(dev.replace('1', '5') + "b: 9\nc: 3\n");
+    }
+
+    @Test
+    void aSectionThatGoesDoesNotCountAsRemovingLaterOnes() {
+        admin().publish("orders", "yaml", "a: 1\n---\nb: 2\nc: 3\n");
+
+        assertThat(roster(0, "config set orders b=9 --remove=a")).contains("This removes a.");
+    }
+
+    @Test
     void setCorrectsASpellingInPlace() {
         admin().publish("orders", "yaml", "options:\n  # why\n  use-ssl: true\n  z: 1\n");
 

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PropertyEdits {
 
-    /** In place of a document's number: among those with the conditions of the first, the one in which a property wins. */
+    /** In place of a document's number: among those without conditions, the one in which a property wins, or else the first. */
     public static final int WINNING = Integer.MIN_VALUE;
 
     public static final int MAX_NAME_CHARACTERS = 1000;
@@ -122,6 +122,11 @@ public final class PropertyEdits {
     public PropertyEdits set(int number, String name, String value) {
         int document = resolve(number, name);
         String written = spelling(document, name);
+        if (number == WINNING && document > 0 && !sets(document, name)) {
+            IntStream.range(0, document).filter(earlier -> sets(earlier, name)).findFirst().ifPresent(profile -> {
+                throw new PropertyEditException(Reason.SHARED, name, List.of("its value in document " + (profile + 1)));
+            });
+        }
         PropertyEdits result = set(document,
                 new Put(written, NewValue.of(SecretText.replacing(values(document).get(written), value), false)));
         Map<Assigned, String> names = new HashMap<>(assigned);
@@ -136,7 +141,7 @@ public final class PropertyEdits {
         if (values(document).containsKey(written)) {
             throw new PropertyEditException(Reason.EXISTS, name, written.equals(name) ? List.of() : List.of(written));
         }
-        return set(document, name, value);
+        return set(number, name, value);
     }
 
     private PropertyEdits set(int document, Put put) {
@@ -191,13 +196,16 @@ public final class PropertyEdits {
                 .map(Setting::identity).anyMatch(Setting.of(documents.get(document))::containsKey);
     }
 
+    /** A document for some profiles is chosen only if it is the first, and either has the property or no other would do. */
     private int resolve(int document, String name) {
-        return document != WINNING
-                ? document
-                : IntStream.range(0, documents.size())
-                        .filter(one -> conditions(one).equals(conditions(0))
-                                && (sets(one, name) || has(values(one), spelling(one, name))))
-                        .max().orElse(0);
+        if (document != WINNING) {
+            return document;
+        }
+        List<Integer> always = IntStream.range(0, documents.size()).filter(one -> conditions(one).isEmpty()).boxed()
+                .toList();
+        Predicate<Integer> has = one -> sets(one, name) || has(values(one), spelling(one, name));
+        return always.reversed().stream().filter(has).findFirst()
+                .orElseGet(() -> always.isEmpty() || has.test(0) ? 0 : always.getFirst());
     }
 
     private static void checkNew(String name, Map<String, String> values) {
@@ -240,7 +248,7 @@ public final class PropertyEdits {
         // What earlier documents have would take its place.
         for (int earlier = document - 1; earlier >= 0 && number == WINNING
                 && PropertyNames.elements(name).isEmpty(); earlier--) {
-            if (conditions(earlier).equals(conditions(0)) && has(values(earlier), spelling(earlier, name))) {
+            if (conditions(earlier).equals(conditions(document)) && has(values(earlier), spelling(earlier, name))) {
                 result = result.remove(earlier, spelling(earlier, name));
             }
         }

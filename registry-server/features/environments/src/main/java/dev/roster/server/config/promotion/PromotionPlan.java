@@ -253,7 +253,7 @@ final class PromotionPlan {
             SettingsText next = Workspace.settings(after.orElse(null));
             Function<@Nullable Setting, @Nullable String> text = setting -> setting == null ? null : setting.text();
             return next.differences(old).stream().sorted(Comparator.comparing(Slot::identity))
-                    .map(slot -> new Change(Objects.requireNonNullElse(next.get(slot), old.get(slot)).name(),
+                    .map(slot -> new Change(next.nameOf(slot, old),
                             text.apply(old.get(slot)), text.apply(next.get(slot)), null))
                     .toList();
         } catch (PropertyEditException e) {

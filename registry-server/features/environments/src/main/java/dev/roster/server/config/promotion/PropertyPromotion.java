@@ -160,13 +160,15 @@ final class PropertyPromotion {
         return sources.keySet().stream().map(this::sourceItem).toList();
     }
 
-    /** A value goes where the present one wins, unless that would give a profile's value to all profiles. */
+    /** A value that has to override a profile's gets a document of the target's profile, since an expression covers others too. */
     private Transfer transfer(ItemName origin, ItemName item, String identity) {
         Map<String, String> from = source.conditions(origin, identity).getLast();
         Map<String, String> to = conditionsFor(from);
         List<Map<String, String>> present = target.conditions(item, identity);
         return new Transfer(origin, from, item,
-                !present.isEmpty() && (to.isEmpty() || !present.getLast().isEmpty()) ? present.getLast() : to);
+                present.isEmpty() || present.getLast().isEmpty() || present.getLast().equals(to)
+                        ? to
+                        : targetProfile());
     }
 
     /** A value that the source has only for a profile must not reach the target's other profiles. */
@@ -175,6 +177,10 @@ final class PropertyPromotion {
                 || application.source().profiles().equals(application.target().profiles())) {
             return ofSource;
         }
+        return targetProfile();
+    }
+
+    private Map<String, String> targetProfile() {
         List<String> profiles = application.targetProfiles().isEmpty()
                 ? application.target().profiles()
                 : application.targetProfiles();

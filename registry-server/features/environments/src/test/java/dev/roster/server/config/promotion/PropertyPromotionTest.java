@@ -105,6 +105,19 @@ class PropertyPromotionTest extends PromotionFixture {
     }
 
     @Test
+    void leavesOtherProfilesOfAnExpressionAlone() {
+        publish(STAGING, "orders", "a: 2\n");
+        publish(PRODUCTION, "orders", "spring.config.activate.on-profile: live | dr\na: 3\n");
+
+        Promoted promoted = apply(EDITOR, route(List.of(), List.of("live")), properties("a"));
+
+        assertThat(promoted.drafts().getFirst().changes()).extracting(Promoted.Change::name)
+                .containsExactly("a (live)");
+        assertThat(differing(EDITOR, route(List.of(), List.of("live")))).isEmpty();
+        assertThat(differing(EDITOR, route(List.of(), List.of("dr")))).containsExactly("a");
+    }
+
+    @Test
     void promotesBetweenProfilesOfOneItem() {
         Route within = new Route(PRODUCTION, PRODUCTION, new Route.Application(
                 new Target(PRODUCTION, "orders", List.of("test")), new Target(PRODUCTION, "orders", List.of("live"))));
