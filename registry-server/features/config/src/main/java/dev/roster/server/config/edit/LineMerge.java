@@ -3,7 +3,9 @@ package dev.roster.server.config.edit;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -76,7 +78,9 @@ public record LineMerge(String text, int collisions) {
 
     /** Returns null unless the target has the source's lines already, or one side only inserts before the base's. */
     private static @Nullable String joined(String base, String source, String target) {
-        if (!source.isEmpty() && ("\n" + target).contains("\n" + source)) {
+        Set<String> removed = new HashSet<>(base.lines().toList());
+        source.lines().forEach(removed::remove);
+        if (!source.isEmpty() && ("\n" + target).contains("\n" + source) && target.lines().noneMatch(removed::contains)) {
             return target;
         }
         for (List<String> sides : List.of(List.of(target, source), List.of(source, target))) {
