@@ -44,6 +44,7 @@ import dev.roster.api.config.ConfigCopyRequest;
 import dev.roster.api.config.ConfigDetails;
 import dev.roster.api.config.ConfigDetailsRequest;
 import dev.roster.api.config.ConfigDifference;
+import dev.roster.api.config.ConfigFileList;
 import dev.roster.api.config.ConfigFinding;
 import dev.roster.api.config.ConfigHint;
 import dev.roster.api.config.ConfigHistoryPolicy;
@@ -331,7 +332,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ItemVersion.class, EncryptPasswordsRequest.class, EncryptedPasswords.class, ConfigHistoryPolicy.class,
             HistoryPurge.class, PurgedVersions.class,
             ItemProperties.class, ItemProperty.class, PropertyEditRequest.class, PropertyEditsRequest.class,
-            PropertyHistory.class, PropertyVersion.class, TextEditRequest.class, EditedText.class,
+            PropertyHistory.class, PropertyVersion.class, TextEditRequest.class, ConfigFileList.class, EditedText.class,
             ConfigHistoryPolicyRequest.class,
             ConfigHit.class, ConfigImportItem.class, ConfigImportReport.class, ConfigImportRun.class, ConfigItem.class,
             ConfigMetadata.class, SuppliedMetadata.class, MetadataBuild.class, MetadataManifestRequest.class,
