@@ -51,7 +51,7 @@ class KnownParametersTest extends ServerTest {
             assertThat(violation.field()).isEqualTo("previev");
             assertThat(violation.expected())
                     .isEqualTo("one of the query parameters changeSet, comment, conflict, dataKey, documentsOf, "
-                            + "encoding, environment, format, id, keepExtensions, keepFolder, label, prefix, preview, "
+                            + "encoding, environment, file, folder, format, id, keepExtensions, keepFolder, label, prefix, preview, "
                             + "searchPaths, skipMalformed, source");
         });
         assertThat(send(asAdmin(PLACE + "configs")).body()).contains("\"items\":[]");
