@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -107,11 +106,12 @@ final class KeyOrder {
         return other.isOrdered(keys(group, key -> isWhole(key) && other.isWhole(key)));
     }
 
-    /** Returns whether a group has a key that another text spells otherwise. */
+    /** Returns whether this text has a key of another's group in a different spelling, its own or a parent's. */
     boolean respells(KeyOrder other, Group group) {
-        Set<String> lost = other.keys(group, key -> !has(key)).stream().map(key -> Setting.identity(key.name))
-                .collect(Collectors.toSet());
-        return !keys(group, key -> lost.contains(Setting.identity(key.name))).isEmpty();
+        return other.keys(group, key -> !has(key)).stream()
+                .map(key -> Objects.requireNonNull(other.find(key)).first.name())
+                .anyMatch(name -> has(
+                        new MapKey(new Group(null, Setting.identity(name)), String.valueOf(group.conditions))));
     }
 
     /** Returns, by group, the keys that have to move to give another text this order. */

@@ -56,11 +56,12 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
                 .orElseGet(() -> checked(repair(withoutMoved(), false)));
     }
 
-    /** What stays must keep its lines, and only a single one can be copied as it is. */
+    /** A setting that stays must keep its lines. If the source has changed it, a single line can be copied back. */
     private boolean isRepairable(Slot slot) {
         Setting own = target.get(slot);
-        return taken.containsKey(slot) || own == null || (PropertyEdits.supports(target.format)
-                && target.edits().editor(own.document(), "").literal(own.name()) != null);
+        return taken.containsKey(slot) || own == null
+                || (base != null && !base.agrees(source, slot) && PropertyEdits.supports(target.format)
+                        && target.edits().editor(own.document(), "").literal(own.name()) != null);
     }
 
     private Optional<SettingsText> attempt(Supplier<SettingsText> edit) {
