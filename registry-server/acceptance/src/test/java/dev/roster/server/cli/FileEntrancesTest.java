@@ -310,7 +310,7 @@ class FileEntrancesTest extends CommandTest {
 
     @Test
     void gitSyncJoinsFilesOfOneNameAndKeepsTheirItems() throws IOException {
-        String properties = "! Gr\\u00fc\r\nboth = properties\r\nurl=http\\://a\r\n";
+        String properties = "! Gr\\u00fc\r\nboth = properties\r\nurl=http\\://a\r\nlist[]=a, b,c\r\n";
         try (GitHost host = new GitHost()) {
             host.commit(Map.of("orders.properties", properties, "orders.yaml", "old: yaml\nonly: yaml", "orders.yml",
                     "both: yml\nonly: yml\n---\nspring.config.activate.on-profile: prod\nboth: prod\nonly: prod\n"));

@@ -22,8 +22,11 @@ final class PropertiesAsYaml {
     private static final Pattern PROPERTY = Pattern.compile(COMMENT + "(?<key>(?:[^\\\\\\s=:]|\\\\.)++)"
             + "(?<between>[ \\t\\f]*+[=:]?[ \\t\\f]*+)(?<value>(?:[^\\\\\\r\\n]|\\\\\\r\\n|\\\\.)*+))", Pattern.DOTALL);
     private static final String QUOTED = "\"(?:[^\\\\\"]|\\\\.)*+\"";
+    private static final String LIST = "\\[(?:" + QUOTED + ",? *+)++]";
+    private static final Pattern ELEMENT = Pattern.compile("[^, ][^,]*+");
     private static final Pattern ENTRY = Pattern.compile(COMMENT + "(?<separator>---(?: # !)?)|(?<key>" + QUOTED
-            + "|[\\w.-]++): (?<value>" + QUOTED + "|[^\\s#]*+)(?: # (?<before>[ \\t]*)key(?<between>[ \\t=:]*)value)?)",
+            + "|[\\w.-]++): (?<value>" + QUOTED + "|" + LIST
+            + "|[^\\s#]*+)(?: # (?<before>[ \\t]*)key(?<between>[ \\t=:]*)value)?)",
             Pattern.DOTALL);
     private static final Pattern SPECIAL = Pattern.compile("\\\\.|[\"\\p{Cc}\\u2028\\u2029&&[^\\t\\r\\n]]",
             Pattern.DOTALL);
@@ -56,7 +59,12 @@ final class PropertiesAsYaml {
                     : indent + comment.replaceFirst("^#*!", "#$0");
         }
         String spacing = indent + "key" + line.group("between") + "value";
-        return quote(line.group("key")) + ": " + quote(line.group("value"))
+        String key = line.group("key");
+        String value = line.group("value");
+        return (key.endsWith("[]")
+                ? quote(key.substring(0, key.length() - 2)) + ": ["
+                        + ELEMENT.matcher(value).replaceAll(one -> Matcher.quoteReplacement(quote(one.group()))) + "]"
+                : quote(key) + ": " + quote(value))
                 + (spacing.equals("key=value") ? "" : " # " + spacing);
     }
 
@@ -67,8 +75,13 @@ final class PropertiesAsYaml {
         if (line.group("separator") != null) {
             return line.group().endsWith("!") ? "!---" : "#---";
         }
-        return Objects.requireNonNullElse(line.group("before"), "") + unquote(line.group("key"))
-                + Objects.requireNonNullElse(line.group("between"), "=") + unquote(line.group("value"));
+        String value = line.group("value");
+        boolean isList = value.matches(LIST);
+        return Objects.requireNonNullElse(line.group("before"), "") + unquote(line.group("key")) + (isList ? "[]" : "")
+                + Objects.requireNonNullElse(line.group("between"), "=") + (isList
+                        ? Pattern.compile(QUOTED).matcher(value.substring(1, value.length() - 1))
+                                .replaceAll(one -> Matcher.quoteReplacement(unquote(one.group())))
+                        : unquote(value));
     }
 
     /** Properties may escape any character, which YAML writes by its code. */
