@@ -80,7 +80,8 @@ public record LineMerge(String text, int collisions) {
     private static @Nullable String joined(String base, String source, String target) {
         Set<String> removed = new HashSet<>(base.lines().toList());
         source.lines().forEach(removed::remove);
-        if (!source.isEmpty() && ("\n" + target).contains("\n" + source) && target.lines().noneMatch(removed::contains)) {
+        if (!source.isEmpty() && ("\n" + target).contains("\n" + source)
+                && target.lines().noneMatch(removed::contains)) {
             return target;
         }
         for (List<String> sides : List.of(List.of(target, source), List.of(source, target))) {
