@@ -34,7 +34,8 @@ public final class KeyKinds {
                 "coord/counters/", "coord/queues/", "coord/barriers/", "registry-hosts/", "registry-known/",
                 "registry-deferred/", "registry-runners/", "federation/link/", "federation/failover/",
                 "federation/from/",
-                "namespace-labels/", "kubernetes-controllers/", "flag-uses/", "log-levels/", "cluster/lineage"),
+                "environments/", "deleted/", "namespace-labels/", "kubernetes-controllers/", "flag-uses/",
+                "log-levels/", "cluster/lineage"),
 
         /** It is as in the backup, and a rule adds what the present state knows better. */
         MERGED("registry/", "registry-unhealthy/", "registry-reports/", "registry-details/", "registry-leases/",

@@ -1,0 +1,59 @@
+package dev.roster.server.environment;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.ReadView;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The kinds of keys that users put into a namespace. Writing one creates the environment, and fails in a deleted one. What the
+ * server notes by itself, such as who reads an item, does neither.
+ */
+public final class Content {
+
+    /** In each of these, the name of the namespace follows the prefix. */
+    private static final List<Key> PREFIXES = Stream
+            .of("registry/", "config/head/", "config/staged/", "kv/", "security/application/", "config/changeset/",
+                    "config/git/source/", "config/own-secret/", "config/secret-store/", "config/schema/",
+                    "config/rules/", "config/history/", "config/rollout-policy/", "security/quota/",
+                    "registry-hosts/", "coord/sessions/", "coord/counters/", "coord/queues/", "coord/semaphores/",
+                    "namespace-labels/")
+            .map(Key::of).toList();
+    private static final Key GRANTS = Key.of("security/grant/");
+
+    private Content() {}
+
+    /** Returns the namespace of which a key is content; empty for any other key. */
+    public static Optional<NamespaceName> namespaceOf(Key key) {
+        for (Key prefix : PREFIXES) {
+            if (key.startsWith(prefix)) {
+                return nameAt(key, prefix.size());
+            }
+        }
+        return key.startsWith(GRANTS) ? nameAt(key, key.utf8().lastIndexOf('/') + 1) : Optional.empty();
+    }
+
+    /** Returns the name that begins at an offset of a key; empty if there is none, as in a grant on a pattern. */
+    public static Optional<NamespaceName> nameAt(Key key, int from) {
+        int slash = key.indexOf('/', from);
+        int end = slash < 0 ? key.size() : slash;
+        int colon = key.indexOf(':', from);
+        end = colon < 0 ? end : Math.min(end, colon);
+        String name = end == from ? "" : key.slice(from, end).utf8();
+        return NamespaceName.isValid(name) ? Optional.of(new NamespaceName(name)) : Optional.empty();
+    }
+
+    /** Returns where a namespace's keys with a prefix can be. */
+    public static Stream<KeyRange> ranges(Key prefix, NamespaceName namespace) {
+        String start = prefix.utf8() + namespace;
+        return Stream.of(KeyRange.of(Key.of(start)), KeyRange.prefix(start + '/'), KeyRange.prefix(start + ':'));
+    }
+
+    static boolean exists(ReadView view, NamespaceName namespace) {
+        return PREFIXES.stream().flatMap(prefix -> ranges(prefix, namespace))
+                .anyMatch(range -> !view.read(range, 1).keys().isEmpty());
+    }
+}

@@ -1,0 +1,132 @@
+package dev.roster.server.environment;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record of a namespace.
+ *
+ * @param order its place on the way of a change; lower comes first
+ * @param expiresAt when it is deleted without a confirmation, null for never
+ * @param copiesMayTake what its admins allow every copy to bring along
+ * @param createdBy null if it is older than its record
+ * @param deleted null while it is in use
+ */
+public record Environment(NamespaceName name, int order, boolean production, @Nullable Instant expiresAt,
+        Set<Extra> copiesMayTake, Instant createdAt, @Nullable String createdBy, @Nullable Deleted deleted) {
+
+    private static final String PREFIX = "environments/";
+    public static final KeyRange ALL = KeyRange.prefix(PREFIX);
+    private static final int FORMAT = 1;
+
+    /** What a copy brings only if an admin of its source allows it. */
+    public enum Extra {
+        SECRETS, SECRET_STORES, GIT, GRANTS
+    }
+
+    /** Where the keys of a deleted environment are. */
+    public enum Phase {
+        /** They are on their way out, and late writes may still arrive. */
+        LEAVING,
+        /** They are set aside, or removed if it is no longer restorable. */
+        GONE,
+        /** They are on their way back. */
+        RETURNING
+    }
+
+    /**
+     * The deletion of an environment.
+     *
+     * @param restorableUntil null once its data is removed
+     * @param reservedUntil until then the record stays, and keeps writes from creating it again
+     */
+    public record Deleted(Instant at, String by, Phase phase, @Nullable Instant restorableUntil,
+            Instant reservedUntil) {
+
+        public Deleted in(Phase next) {
+            return new Deleted(at, by, next, restorableUntil, reservedUntil);
+        }
+    }
+
+    public Environment {
+        copiesMayTake = Set.copyOf(copiesMayTake);
+    }
+
+    /** Returns the record of a namespace for which no user has chosen settings. */
+    public static Environment suggested(NamespaceName name, Instant now, @Nullable String createdBy) {
+        int order = UsualNames.order(name);
+        return new Environment(name, order, order == UsualNames.PRODUCTION, null, Set.of(), now, createdBy, null);
+    }
+
+    /** Returns the stored record, also of a deleted environment. */
+    public static Optional<Environment> find(ReadView view, NamespaceName name) {
+        return view.find(key(name)).map(Environment::read);
+    }
+
+    /** Returns the stored records by name, also those of deleted environments. */
+    public static List<Environment> all(ReadView view) {
+        return view.read(ALL, Integer.MAX_VALUE).keys().stream().map(Environment::read).toList();
+    }
+
+    /** Also answers for a namespace that has content and no record yet, as during an upgrade. */
+    public static boolean isProduction(ReadView view, NamespaceName name) {
+        return find(view, name).map(Environment::production)
+                .orElseGet(() -> UsualNames.order(name) == UsualNames.PRODUCTION && Content.exists(view, name));
+    }
+
+    public static boolean isDeleted(ReadView view, NamespaceName name) {
+        return find(view, name).filter(found -> found.deleted != null).isPresent();
+    }
+
+    /** Returns the condition that the record is still as in a view. The gate leaves a transaction with it alone. */
+    public static Compare unchanged(ReadView view, NamespaceName name) {
+        return view.find(key(name)).map(stored -> Compare.modifiedAt(stored.key(), stored.modified()))
+                .orElseGet(() -> Compare.absent(key(name)));
+    }
+
+    public static Key key(NamespaceName name) {
+        return Key.of(PREFIX + name);
+    }
+
+    public Environment with(@Nullable Deleted next) {
+        return new Environment(name, order, production, expiresAt, copiesMayTake, createdAt, createdBy, next);
+    }
+
+    public PutKey put() {
+        ValueWriter writer = new ValueWriter(FORMAT).number(order).flag(production).optionalInstant(expiresAt)
+                .texts(copiesMayTake.stream().sorted().map(Extra::name).toList()).instant(createdAt)
+                .optionalText(createdBy).flag(deleted != null);
+        if (deleted != null) {
+            writer.instant(deleted.at).text(deleted.by).choice(deleted.phase).optionalInstant(deleted.restorableUntil)
+                    .instant(deleted.reservedUntil);
+        }
+        return new PutKey(key(name), writer.toValue()).withoutPrevious();
+    }
+
+    static Environment read(KeyValue stored) {
+        ValueReader reader = new ValueReader(stored.value(), FORMAT);
+        Environment environment = new Environment(new NamespaceName(stored.key().utf8().substring(PREFIX.length())),
+                (int) reader.number("order"), reader.flag("production"), reader.optionalInstant("expiresAt"),
+                reader.texts("copiesMayTake").stream().map(Extra::valueOf).collect(Collectors.toSet()),
+                reader.instant("createdAt"), reader.optionalText("createdBy"),
+                reader.flag("deleted")
+                        ? new Deleted(reader.instant("at"), reader.text("by"), reader.choice("phase", Phase.class),
+                                reader.optionalInstant("restorableUntil"), reader.instant("reservedUntil"))
+                        : null);
+        reader.end();
+        return environment;
+    }
+}
