@@ -47,6 +47,7 @@ nav:
       - guides/README.md
       - guides/console.md
       - guides/apply.md
+      - guides/deleting.md
       - Command line:
           - guides/command-line.md
           - guides/pipelines.md

@@ -9426,6 +9426,18 @@ components:
     password: {type: http, scheme: basic, description: 'Name and password of a user, in UTF-8'}
 
   parameters:
+    confirm:
+      name: confirm
+      in: query
+      description: The name of something that may be deleted although it is in use; can be repeated
+      schema: {type: array, items: {type: string}}
+      example: [orders]
+    previewDeletion:
+      name: preview
+      in: query
+      description: With true, nothing is changed, and the response lists what would go and what depends on it
+      schema: {type: boolean, default: false}
+      example: true
     compareSecrets:
       name: compareSecrets
       in: query
@@ -9919,7 +9931,7 @@ components:
       description: '`token-not-found`: there is none, or it belongs to another user'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Conflict:
-      description: '`conflict`: the change contradicts the current state; or `review-required`: the namespace requires review; or `gray-release-running`: promote or abort it first; or `follows-git`: change it in the repository. Nothing was changed'
+      description: '`conflict`: the change contradicts the current state; or `review-required`: the namespace requires review; or `gray-release-running`: promote or abort it first; or `follows-git`: change it in the repository; or `confirmation-required`: something depends on what would be deleted. Nothing was changed'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     GitSourceNotFound:
       description: '`git-source-not-found`: the namespace follows no Git repository'
@@ -9981,6 +9993,23 @@ components:
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
 
   schemas:
+    Deletion:
+      type: object
+      required: [name, removes, instances, tokens]
+      properties:
+        name: {type: string, description: 'What `confirm` has to name'}
+        removes: {type: array, items: {type: string}, description: 'What goes'}
+        instances: {type: array, items: {type: string}, description: 'The running instances that are known to depend on it'}
+        tokens: {type: array, items: {$ref: '#/components/schemas/DependentToken'}}
+        reason: {type: string, description: 'Why it needs a confirmation even without dependents'}
+        restorableUntil: {type: string, format: date-time, description: 'Absent if it cannot be brought back'}
+    DependentToken:
+      type: object
+      required: [id, owner, lastUsed]
+      properties:
+        id: {type: string}
+        owner: {type: string, description: 'A user, or `namespace:application`'}
+        lastUsed: {type: string, format: date-time}
     Counter:
       type: object
       required: [namespace, name, value, revision]
@@ -14149,6 +14178,7 @@ components:
             - body-too-slow
             - conflict
             - follows-git
+            - confirmation-required
             - gray-release-running
             - already-held
             - limit-mismatch

@@ -66,6 +66,13 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     }
 
     @Test
+    void theRuleForDeletionsKnowsNoFeature() {
+        check(classes().that().resideInAPackage(in("deletion")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("security"), in("problem")))
+                .because("it is the same whatever is deleted, and every feature may use it"));
+    }
+
+    @Test
     void argumentsKnowNothing() {
         check(classes().that().resideInAPackage(in("argument")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("argument")))

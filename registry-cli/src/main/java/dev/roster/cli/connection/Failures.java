@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLHandshakeException;
 
 /** Turns failed requests into sentences. */
@@ -82,7 +83,8 @@ public final class Failures {
     }
 
     private static boolean isConflict(Problem problem) {
-        return problem.status() == 412 || problem.status() == 428 || "gray-release-running".equals(problem.code())
+        return problem.status() == 412 || problem.status() == 428 || "confirmation-required".equals(problem.code())
+                || "gray-release-running".equals(problem.code())
                 || ("follows-git".equals(problem.code()) && NEWER_COMMIT.matcher(problem.detail()).find());
     }
 
@@ -117,6 +119,11 @@ public final class Failures {
 
     /** Describes a server's problem, with the violations that its detail does not name. */
     public static String describe(Problem problem) {
+        if ("confirmation-required".equals(problem.code())) {
+            return problem.detail() + ".\nNothing was changed. To delete it anyway, add"
+                    + problem.violations().stream().map(one -> " --confirm=" + one.value())
+                            .collect(Collectors.joining());
+        }
         StringBuilder text = new StringBuilder(sentence(detail(problem)));
         problem.violations().stream()
                 .filter(one -> problem.detail().contains(one.expected()) && showsValue(one) && one.value() != null

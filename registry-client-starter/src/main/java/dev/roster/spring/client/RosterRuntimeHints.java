@@ -172,6 +172,8 @@ import dev.roster.api.coordination.QueueTaken;
 import dev.roster.api.coordination.SessionRequest;
 import dev.roster.api.coordination.SignOfLife;
 import dev.roster.api.coordination.ValueRequest;
+import dev.roster.api.deletion.Deletion;
+import dev.roster.api.deletion.DependentToken;
 import dev.roster.api.federation.DataCenters;
 import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;
@@ -352,7 +354,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             RequiredProperty.class,
             ForecastRequest.class, ForecastGroup.class, PropertyForecast.class, PublishRequest.class,
             NamedSecret.class, ProposedSecret.class, SecretChangeRequest.class, SecretChanged.class,
-            SecretMoveRequest.class, SecretMoved.class, ReferenceStatus.class, SecretStore.class,
+            Deletion.class, DependentToken.class, SecretMoveRequest.class, SecretMoved.class, ReferenceStatus.class,
+            SecretStore.class,
             SecretStoreRequest.class, StoreAccess.class,
             StoreConnection.class, StoreFailure.class,
             GitCommit.class, GitFailure.class, GitRemark.class, GitSourceRequest.class, GitStatus.class,

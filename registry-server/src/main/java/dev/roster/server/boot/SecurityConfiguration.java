@@ -2,6 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.audit.sink.AuditAppenders;
 import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.deletion.Deletions;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.FirstAdminTask;
 import dev.roster.server.lifecycle.StartReport;
@@ -84,6 +85,11 @@ class SecurityConfiguration {
     @Bean
     Job tokenJob(UsedTokens used) {
         return Job.every("token-expiry", Duration.ofSeconds(15), used::look);
+    }
+
+    @Bean
+    Deletions deletions(RosterProperties properties, TokenUses uses, InstantSource clock) {
+        return new Deletions(properties.deletion().restorableFor(), uses, clock);
     }
 
     @Bean

@@ -48,6 +48,7 @@ import org.springframework.validation.annotation.Validated;
  * @param store What the store holds.
  * @param caller What one user at one address may have of this member.
  * @param work Requests that take long for the processors, such as checks of documents, comparisons and searches.
+ * @param deletion What is deleted.
  */
 @Validated
 @ConfigurationProperties("roster")
@@ -55,7 +56,16 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
         @DefaultValue @Valid Cluster cluster, @DefaultValue @Valid Watch watch,
         @DefaultValue @Valid Lease lease, @DefaultValue @Valid Check check, @DefaultValue @Valid Secrets secrets,
         @DefaultValue @Valid Audit audit, @DefaultValue @Valid Registry registry, @DefaultValue @Valid Store store,
-        @DefaultValue @Valid Caller caller, @DefaultValue @Valid Work work) {
+        @DefaultValue @Valid Caller caller, @DefaultValue @Valid Work work,
+        @DefaultValue @Valid Deletion deletion) {
+
+    /**
+     * What is deleted.
+     *
+     * @param restorableFor How long a deleted item, application or environment can be brought back. Then it is removed
+     *     for good.
+     */
+    public record Deletion(@DefaultValue("30d") @DurationMin(seconds = 1) Duration restorableFor) {}
 
     /**
      * Master key that protects secrets of configuration.

@@ -9,6 +9,7 @@ import dev.roster.api.Page;
 import dev.roster.server.ServerTest;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.web.Confirmable;
 import dev.roster.server.web.FromQuery;
 import dev.roster.server.web.OpenToAll;
 import dev.roster.server.web.PageQuery;
@@ -230,6 +231,9 @@ class DescriptionTest extends ServerTest {
 
     private static Set<String> parametersOf(HandlerMethod handler) {
         Set<String> names = new TreeSet<>();
+        if (handler.hasMethodAnnotation(Confirmable.class)) {
+            names.add("query confirm");
+        }
         for (MethodParameter parameter : handler.getMethodParameters()) {
             parameter.initParameterNameDiscovery(new org.springframework.core.DefaultParameterNameDiscoverer());
             Class<?> type = parameter.getParameterType();

@@ -4,11 +4,13 @@ import dev.roster.internal.NearestName;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.security.AuditContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -20,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 
-/** Rejects query parameters that a handler does not declare. */
+/** Rejects query parameters that a handler does not declare, and passes on confirmations. */
 final class ParameterInterceptor implements HandlerInterceptor {
     private final ConcurrentHashMap<Method, KnownParameters> known = new ConcurrentHashMap<>();
 
@@ -31,6 +33,9 @@ final class ParameterInterceptor implements HandlerInterceptor {
             // A form sent in place of JSON is rejected later, when the body is read.
             if (request.getQueryString() != null || !takesBody(method)) {
                 known.computeIfAbsent(method.getMethod(), _ -> KnownParameters.of(method)).check(given);
+            }
+            if (method.hasMethodAnnotation(Confirmable.class)) {
+                AuditContext.confirm(List.of(given.getOrDefault(Confirmable.PARAMETER, new String[0])));
             }
         }
         return true;
@@ -64,6 +69,9 @@ final class ParameterInterceptor implements HandlerInterceptor {
             for (MethodParameter parameter : handler.getMethodParameters()) {
                 parameter.initParameterNameDiscovery(NAMES);
                 known.repeated.putAll(of(parameter));
+            }
+            if (handler.hasMethodAnnotation(Confirmable.class)) {
+                known.repeated.put(Confirmable.PARAMETER, true);
             }
             return known;
         }

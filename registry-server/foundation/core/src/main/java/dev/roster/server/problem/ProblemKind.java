@@ -111,6 +111,11 @@ public enum ProblemKind {
      * change in the repository.
      */
     FOLLOWS_GIT(409, "The namespace follows a Git repository", Level.DEBUG),
+    /**
+     * Running instances or recently used tokens depend on what would be deleted. Fix: See {@code detail}. To delete it
+     * anyway, repeat the request with {@code confirm} set to the {@code value} of each violation.
+     */
+    CONFIRMATION_REQUIRED(409, "The deletion needs a confirmation", Level.DEBUG),
     /** The item cannot be changed during its gray release. Fix: Promote or abort the release. */
     GRAY_RELEASE_RUNNING(409, "A gray release of the item is in progress", Level.DEBUG),
     /**

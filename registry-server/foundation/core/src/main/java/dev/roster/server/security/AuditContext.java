@@ -2,6 +2,7 @@ package dev.roster.server.security;
 
 import dev.roster.server.security.AuditSink.AuditChange;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,10 +35,16 @@ public final class AuditContext {
      * @param permits what has authorized the caller so far
      * @param enclosing the action that this thread works for, also while its writes get no entry
      * @param caller whom it works for, also without an action
+     * @param confirmed the names of the deletions that the caller has confirmed
      */
-    private record Context(@Nullable Act act, Permits permits, @Nullable Act enclosing, @Nullable Caller caller) {
+    private record Context(@Nullable Act act, Permits permits, @Nullable Act enclosing, @Nullable Caller caller,
+            Set<String> confirmed) {
         Context(@Nullable Act act) {
-            this(act, act == null ? new Permits() : act.permits, act, act == null ? null : act.caller);
+            this(act, act == null ? new Permits() : act.permits, act, act == null ? null : act.caller, Set.of());
+        }
+
+        Context confirming(Collection<String> names) {
+            return new Context(act, permits, enclosing, caller, Set.copyOf(names));
         }
     }
 
@@ -165,12 +172,22 @@ public final class AuditContext {
 
     /** Declares that the writes of a caller's request need no entry. */
     public static void beginWithoutEntry(@Nullable Caller caller) {
-        CURRENT.set(new Context(null, new Permits(), null, caller));
+        CURRENT.set(new Context(null, new Permits(), null, caller, Set.of()));
     }
 
     /** Returns whom this thread works for, empty for the member's own work. */
     public static Optional<Caller> caller() {
         return Optional.ofNullable(CURRENT.get()).map(Context::caller);
+    }
+
+    /** Returns the names of the deletions that this thread's caller has confirmed. */
+    public static Set<String> confirmed() {
+        return Optional.ofNullable(CURRENT.get()).map(Context::confirmed).orElse(Set.of());
+    }
+
+    /** Sets the confirmed deletions, for the rest of the current action and its steps. */
+    public static void confirm(Collection<String> names) {
+        Optional.ofNullable(CURRENT.get()).ifPresent(context -> CURRENT.set(context.confirming(names)));
     }
 
     /** Returns this thread's action, empty if there is none. */
@@ -244,13 +261,13 @@ public final class AuditContext {
         Context context = CURRENT.get();
         return within(context == null
                 ? new Context(null)
-                : new Context(null, context.permits, context.enclosing, context.caller), step);
+                : new Context(null, context.permits, context.enclosing, context.caller, context.confirmed), step);
     }
 
     /** Runs a step for a caller whose writes get no entry. */
     public static <T> T onBehalfOf(@Nullable Caller caller, Supplier<T> step) {
         Context context = Objects.requireNonNullElseGet(CURRENT.get(), () -> new Context(null));
-        return within(new Context(null, context.permits, context.enclosing, caller), step);
+        return within(new Context(null, context.permits, context.enclosing, caller, context.confirmed), step);
     }
 
     /** Runs a step whose writes get no entry, but may use the reserve of a full store. */
@@ -260,7 +277,7 @@ public final class AuditContext {
 
     /** Runs a step as another action, and then restores the previous context. */
     public static <T> T during(Act act, Supplier<T> step) {
-        return within(new Context(act), step);
+        return within(new Context(act).confirming(confirmed()), step);
     }
 
     private static <T> T within(@Nullable Context context, Supplier<T> step) {

@@ -53,7 +53,7 @@ public record Token(TokenId id, String user, Role role, String description, Inst
     }
 
     /** Returns the name of the caller that it stands for. */
-    String callerName() {
+    public String callerName() {
         ApplicationName application = scope.application();
         return application == null ? user : application.toString();
     }

@@ -1,0 +1,5 @@
+/** What a destructive action removes, and what depends on it. */
+@NullMarked
+package dev.roster.api.deletion;
+
+import org.jspecify.annotations.NullMarked;
