@@ -424,9 +424,10 @@ networkPolicy:
   clients: []
 
 serviceMonitor:
-  # boolean: whether the Prometheus operator is told to scrape every member, as the job 'roster'. Needs tokenSecret or userSecret.
+  # boolean: whether the Prometheus operator is told to scrape every member, as the job 'roster'.
   enabled: false
-  # string: name of a secret whose key 'token' holds a token of Roster. Tokens end after a year at the latest.
+  # string: name of a secret whose key 'token' holds a token of Roster. Without this and userSecret, the chart provides a token that can
+  # only scrape.
   tokenSecret: ""
   # string: name of a secret with 'username' and 'password' of a user of Roster, whose role may be 'reader'.
   userSecret: ""
@@ -456,7 +457,7 @@ dashboard:
   annotations: {}
 
 backup:
-  # boolean: whether a CronJob takes backups and verifies each. Needs existingClaim or s3Url, and tokenSecret or userSecret.
+  # boolean: whether a CronJob takes backups and verifies each. Needs existingClaim or s3Url.
   enabled: false
   # string: when, as a CronJob has it.
   schedule: "17 3 * * *"
@@ -466,7 +467,8 @@ backup:
   keep: 7
   # integer, seconds: after which a backup that is not done has failed.
   deadlineSeconds: 3600
-  # string: name of a secret whose key 'token' holds the token of an admin. Tokens end after a year at the latest.
+  # string: name of a secret whose key 'token' holds the token of an admin. Without this and userSecret, the chart provides a token that
+  # can only take backups.
   tokenSecret: ""
   # string: name of a secret with 'username' and 'password' of an admin.
   userSecret: ""
@@ -492,7 +494,8 @@ apply:
   prune: false
   # boolean: whether it prunes, and also deletes the grants and applications that were added by hand to the declared namespaces.
   strict: false
-  # string: name of a secret whose key 'token' holds the token of an admin. Without this and userSecret, admin.passwordSecret is used.
+  # string: name of a secret whose key 'token' holds the token of an admin. Without this and userSecret, the chart provides a token that
+  # can only apply manifests.
   tokenSecret: ""
   # string: name of a secret with 'username' and 'password' of an admin.
   userSecret: ""

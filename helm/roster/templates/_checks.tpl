@@ -134,9 +134,11 @@ and pod (the spec of a running member).
 {{- if and $certManager.clients $certManager.dnsNames (not (has (include "roster.calledHost" .) $certManager.dnsNames)) (not .Values.service.tlsHost) -}}
 {{- fail (printf "certManager.dnsNames lacks %s, which the chart's jobs call: add it, or name one of them in service.tlsHost" (include "roster.serviceHost" .)) -}}
 {{- end -}}
-{{- $monitor := .Values.serviceMonitor | default dict -}}
-{{- if and $monitor.enabled (eq (empty $monitor.tokenSecret) (empty $monitor.userSecret)) -}}
-{{- fail "serviceMonitor needs one of tokenSecret and userSecret: metrics require authentication (helm/README.md)" -}}
+{{- range $job := list "serviceMonitor" "backup" "apply" -}}
+{{- $values := get $.Values $job | default dict -}}
+{{- if and (or $values.enabled $values.files) $values.tokenSecret $values.userSecret -}}
+{{- fail (printf "%s has both tokenSecret and userSecret: remove them, and it gets a token of its own" $job) -}}
+{{- end -}}
 {{- end -}}
 {{- $backup := .Values.backup | default dict -}}
 {{- if $backup.enabled -}}
@@ -145,9 +147,6 @@ and pod (the spec of a running member).
 {{- end -}}
 {{- if and $backup.s3Url $backup.s3Endpoint (not (regexMatch "\\.(amazonaws\\.com(\\.cn)?|aws)(/|$)" $backup.s3Endpoint)) (not $backup.s3Secret) -}}
 {{- fail "backup.s3Endpoint needs backup.s3Secret, a secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY: only AWS accepts the role of a service account" -}}
-{{- end -}}
-{{- if eq (empty $backup.tokenSecret) (empty $backup.userSecret) -}}
-{{- fail "backup needs one of tokenSecret and userSecret, with the credentials of an admin (helm/README.md)" -}}
 {{- end -}}
 {{- end -}}
 {{- $settings := include "roster.settings" . | fromJson -}}

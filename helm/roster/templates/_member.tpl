@@ -13,6 +13,14 @@
 {{- range . -}}{{- $sources = append $sources . -}}{{- end -}}
 {{- $_ := set $authVolumes "vault-files" (dict "projected" (dict "defaultMode" 0440 "sources" $sources)) -}}
 {{- end -}}
+{{- with include "roster.jobTokens" . | fromJson -}}
+{{- $sources := list -}}
+{{- /* Optional, so that a member starts while a token is being replaced. */ -}}
+{{- range $job, $secret := . -}}
+{{- $sources = append $sources (dict "secret" (dict "name" $secret "optional" true "items" (list (dict "key" "token" "path" $job)))) -}}
+{{- end -}}
+{{- $_ := set $authVolumes "job-tokens" (dict "projected" (dict "defaultMode" 0440 "sources" $sources)) -}}
+{{- end -}}
 {{- $preStop := hasKey .Values "preStopSeconds" | ternary .Values.preStopSeconds 5 | int -}}
 {{- /* The image has no shell, and the kubelet sleeps only from 1.30. Before that, the server waits after SIGTERM. */}}
 {{- $kubeletSleeps := semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version -}}
@@ -353,6 +361,10 @@ spec:
 {{- with .Values.trustedProxies }}
 - name: ROSTER_HTTP_TRUSTEDPROXIES
   value: {{ join "," . | quote }}
+{{- end }}
+{{- if include "roster.jobTokens" . | fromJson }}
+- name: ROSTER_DEPLOYMENT_JOBTOKENS
+  value: /etc/roster/job-tokens
 {{- end }}
 {{- if include "roster.controllerSignsIn" . }}
 - name: ROSTER_DEPLOYMENT_MANIFEST

@@ -1,20 +1,9 @@
 {{- if (.Values.backup).enabled }}
 {{- $backup := .Values.backup }}
-{{- $args := list "backups" "take" (printf "--to=%s" ($backup.s3Url | default "/backups")) (printf "--keep=%d" ($backup.keep | default 7 | int)) (printf "--url=%s" (include "roster.url" .)) }}
-{{- $env := list }}
-{{- $mounts := list }}
-{{- if $backup.tokenSecret }}
-{{- $args = append $args "--token-file=/etc/roster/credentials/token" }}
-{{- $mounts = append $mounts (include "roster.keyMount" (dict "name" "credentials" "secret" $backup.tokenSecret "key" "token" "file" "token") | fromYaml) }}
-{{- else }}
-{{- $args = concat $args (list "--user=$(BACKUP_USER)" "--password-file=/etc/roster/credentials/password") }}
-{{- $env = append $env (dict "name" "BACKUP_USER" "valueFrom" (dict "secretKeyRef" (dict "name" $backup.userSecret "key" "username"))) }}
-{{- $mounts = append $mounts (include "roster.keyMount" (dict "name" "credentials" "secret" $backup.userSecret "key" "password" "file" "password") | fromYaml) }}
-{{- end }}
-{{- if include "roster.clientTlsSecret" . }}
-{{- $args = append $args "--ca-file=/etc/roster/trust/ca.crt" }}
-{{- $mounts = append $mounts (include "roster.trustMount" . | fromYaml) }}
-{{- end }}
+{{- $connection := include "roster.jobConnection" (dict "root" . "job" "backup") | fromJson }}
+{{- $args := concat (list "backups" "take" (printf "--to=%s" ($backup.s3Url | default "/backups")) (printf "--keep=%d" ($backup.keep | default 7 | int))) $connection.args }}
+{{- $env := $connection.env }}
+{{- $mounts := $connection.mounts }}
 {{- if $backup.s3Url }}
 {{- with $backup.s3Endpoint }}{{ $args = append $args (printf "--s3-endpoint=%s" .) }}{{ end }}
 {{- with $backup.s3Region }}{{ $args = append $args (printf "--s3-region=%s" .) }}{{ end }}

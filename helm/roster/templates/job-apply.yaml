@@ -2,29 +2,14 @@
 {{- $apply := .Values.apply }}
 {{- $name := printf "%s-apply" (include "roster.fullname" .) }}
 {{- $wait := $apply.waitSeconds | default 240 | int }}
-{{- $args := list "apply" "/etc/roster/manifests" "--set=helm" (printf "--wait=%d" $wait) (printf "--url=%s" (include "roster.url" .)) }}
+{{- $connection := include "roster.jobConnection" (dict "root" . "job" "apply") | fromJson }}
+{{- $args := concat (list "apply" "/etc/roster/manifests" "--set=helm" (printf "--wait=%d" $wait)) $connection.args }}
 {{- if $apply.prune }}{{ $args = append $args "--prune" }}{{ end }}
 {{- if $apply.strict }}{{ $args = append $args "--strict" }}{{ end }}
-{{- $env := list }}
-{{- $mounts := list (dict "name" "manifests" "source" (dict "secret" (dict "secretName" (printf "%s-files" $name) "defaultMode" 0440))) }}
-{{- $credentials := $apply.tokenSecret | default $apply.userSecret | default .Values.admin.passwordSecret }}
-{{- if or (not $credentials) (and $apply.tokenSecret $apply.userSecret) }}
-{{- fail "apply.files needs an admin's credentials: admin.passwordSecret, or one of apply.tokenSecret and apply.userSecret" }}
-{{- end }}
-{{- $key := empty $apply.tokenSecret | ternary "password" "token" }}
-{{- $args = append $args (printf "--%s-file=/etc/roster/credentials/%s" $key $key) }}
-{{- $mounts = append $mounts (include "roster.keyMount" (dict "name" "credentials" "secret" $credentials "key" $key "file" $key) | fromYaml) }}
-{{- with $apply.userSecret }}
-{{- $args = append $args "--user=$(APPLY_USER)" }}
-{{- $env = append $env (dict "name" "APPLY_USER" "valueFrom" (dict "secretKeyRef" (dict "name" . "key" "username"))) }}
-{{- end }}
+{{- $mounts := prepend $connection.mounts (dict "name" "manifests" "source" (dict "secret" (dict "secretName" (printf "%s-files" $name) "defaultMode" 0440))) }}
 {{- with $apply.gitSecret }}
 {{- $args = append $args "--secrets=/etc/roster/git" }}
 {{- $mounts = append $mounts (dict "name" "git" "source" (dict "secret" (dict "secretName" . "defaultMode" 0440))) }}
-{{- end }}
-{{- if include "roster.clientTlsSecret" . }}
-{{- $args = append $args "--ca-file=/etc/roster/trust/ca.crt" }}
-{{- $mounts = append $mounts (include "roster.trustMount" . | fromYaml) }}
 {{- end }}
 # A Secret, because these files grant access: the right to edit ConfigMaps must not be enough to change them.
 apiVersion: v1
@@ -62,5 +47,5 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      {{- include "roster.jobPod" (dict "root" . "component" "apply" "serviceAccount" (include "roster.serviceAccountName" .) "args" $args "env" $env "mounts" $mounts) | nindent 6 }}
+      {{- include "roster.jobPod" (dict "root" . "component" "apply" "serviceAccount" (include "roster.serviceAccountName" .) "args" $args "env" $connection.env "mounts" $mounts) | nindent 6 }}
 {{- end }}

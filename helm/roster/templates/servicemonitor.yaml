@@ -18,11 +18,11 @@ spec:
       path: /actuator/prometheus
       scheme: {{ include "roster.scheme" . }}
       interval: {{ $monitor.interval | default "30s" }}
-      {{- if $monitor.tokenSecret }}
+      {{- if not $monitor.userSecret }}
       authorization:
         type: Bearer
         credentials:
-          name: {{ $monitor.tokenSecret | quote }}
+          name: {{ $monitor.tokenSecret | default (include "roster.jobTokens" . | fromJson).metrics | quote }}
           key: token
       {{- else }}
       basicAuth:

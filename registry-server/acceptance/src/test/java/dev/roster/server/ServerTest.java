@@ -57,6 +57,9 @@ public abstract class ServerTest {
     /** Longest that a request may take: far beyond what a busy machine needs. */
     protected static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    /** The folder of {@code roster.deployment.job-tokens}. */
+    protected static final Path JOB_TOKENS = makeDirectory();
+
     private static final Path DATA = makeDirectory();
     private static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -80,6 +83,7 @@ public abstract class ServerTest {
     @DynamicPropertySource
     static void useOwnDirectoryAndPorts(DynamicPropertyRegistry registry) {
         registry.add("roster.data-dir", DATA::toString);
+        registry.add("roster.deployment.job-tokens", JOB_TOKENS::toString);
         // Only repositories that tests serve themselves: no example and no odd request makes the server call another host.
         registry.add("roster.git.allowed-urls", () -> "http://127.0.0.1:,ssh://git@127.0.0.1:");
         registry.add("roster.git.allowed-addresses", () -> "127.0.0.1");

@@ -35,12 +35,14 @@ import dev.roster.server.security.UsedTokens;
 import dev.roster.server.security.Users;
 import dev.roster.server.security.audit.AuditQueue;
 import dev.roster.server.settings.DataDirectory;
+import dev.roster.server.settings.DeploymentProperties;
 import dev.roster.server.settings.LdapProperties;
 import dev.roster.server.settings.OidcProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.upgrade.StartingVersion;
 import dev.roster.server.web.ApiSecurity;
+import dev.roster.server.web.JobTokens;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -110,8 +112,10 @@ class SecurityConfiguration {
     /** Before the console, whose chain takes every other path. */
     @Bean
     @Order(10)
-    SecurityFilterChain apiSecurityChain(HttpSecurity http, ApiSecurity api, Authenticator authenticator) {
-        return api.chain(http, authenticator);
+    SecurityFilterChain apiSecurityChain(HttpSecurity http, ApiSecurity api, Authenticator authenticator,
+            DeploymentProperties deployment, Optional<FirstAdminTask> firstAdmin) {
+        return api.chain(http, authenticator,
+                new JobTokens(deployment.jobTokens(), () -> firstAdmin.map(FirstAdminTask::isSettled).orElse(true)));
     }
 
     /** Requests are observed as a whole; observing each filter costs more than some requests do. */

@@ -1,5 +1,6 @@
 package dev.roster.server.settings;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -13,6 +14,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  *     the first time that it leads after its start. The Helm chart declares the controller's access with it.
  * @param stopDelay How long a member keeps serving after SIGTERM, so that load balancers can remove it first. The Helm chart sets it
  *     before Kubernetes 1.30, where a {@code preStop} hook cannot sleep without a shell.
+ * @param jobTokens Folder with the files {@code backup}, {@code metrics} and {@code apply}, each optional and with a random token of at
+ *     least 32 characters that is valid only for that job.
  */
 @ConfigurationProperties("roster.deployment")
-public record DeploymentProperties(@Nullable String podUid, @Nullable String manifest, @Nullable Duration stopDelay) {}
+public record DeploymentProperties(@Nullable String podUid, @Nullable String manifest, @Nullable Duration stopDelay,
+        @Nullable Path jobTokens) {}

@@ -140,7 +140,8 @@ final class SettingRules {
         warn(!value("roster.cluster.members-from").startsWith("http"),
                 "roster.cluster.members-from is not a discovery URL", "roster.cluster.discovery");
         needsHttps("roster.cluster.members-from", "roster.cluster.discovery.ssl-bundle");
-        warn(!isOn("roster.cluster.joins-by-itself"), "roster.cluster.joins-by-itself is false", "roster.deployment");
+        warn(!isOn("roster.cluster.joins-by-itself"), "roster.cluster.joins-by-itself is false",
+                "roster.deployment.pod-uid");
     }
 
     private void protocols() {

@@ -55,12 +55,17 @@ class ChartCommandsIT {
                     service: {tlsSecret: demo-roster-cluster-tls, tlsHost: demo-roster-0.demo-roster-headless.infra.svc}
                     secretProperties: {logging.structured.ecs.service.environment: {name: stage, key: name}}
                     apply: {files: {shop: {namespaces: {shop: {quota: {keyBytes: 5000000000}}}}, more.yml: "groups: {ops: }"}}
-                    backup: {enabled: true, existingClaim: backups, userSecret: admin}
+                    backup: {enabled: true, existingClaim: backups}
+                    serviceMonitor: {enabled: true}
                     """);
         }
         Map<String, Manifest> secrets = new HashMap<>(
                 chart.matching("Secret").collect(Collectors.toMap(Manifest::name, one -> one)));
-        secrets.put("admin", secret(Map.of("username", "admin", "password", "the password of the admin")));
+        // As the token controller of Kubernetes does, which JobTokensIT runs.
+        secrets.replaceAll((name, one) -> "kubernetes.io/service-account-token".equals(one.find("type"))
+                ? secret(Map.of("token", "generated-by-kubernetes-for-" + name))
+                : one);
+        secrets.put("admin", secret(Map.of("password", "the password of the admin")));
         secrets.put("stage", secret(Map.of("name", "told by a secret")));
         var containers = new Containers(directory, name -> Optional.ofNullable(secrets.get(name)));
         Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost %s%n%s %s %s%n".formatted(
@@ -70,6 +75,13 @@ class ChartCommandsIT {
         try {
             assertThat(run(containers, chart, "test"))
                     .isEqualTo("https://demo-roster-0.demo-roster-headless.infra.svc:7400 is ready\n");
+            Manifest scrape = chart.only("ServiceMonitor", "demo-roster").items("spec.endpoints").getFirst();
+            String metrics = "Authorization: Bearer generated-by-kubernetes-for-"
+                    + scrape.text("authorization.credentials.name");
+            assertThat(curl(scrape.text("path"), "-H", metrics)).contains("roster_store_").endsWith("200");
+            assertThat(curl("/api/v1/cluster/backup", "-H", metrics)).endsWith("401");
+            assertThat(curl("/api/v1/users/admin", "-u", "admin:the password of the admin", "-X", "PUT", "--json",
+                    "{\"role\": \"admin\", \"password\": \"one that no secret has\"}")).endsWith("200");
             assertThat(run(containers, chart, "apply")).contains("create group ops", "keyBytes: 5000000000",
                     "Applied 3 changes");
             assertThat(run(containers, chart, "shrink")).contains("[demo-roster-0] stay");
@@ -81,6 +93,14 @@ class ChartCommandsIT {
         assertThat(containers.claim("backups")).isDirectoryContaining("glob:**.backup");
         assertThat(containers.logOf("demo-roster-0")).content().contains("\"environment\":\"told by a secret\"",
                 "Starting AOT-processed").doesNotContain("AOT cache");
+    }
+
+    /** Returns the body and then the status. */
+    private static String curl(String path, String... options) throws IOException {
+        List<String> command = new ArrayList<>(List.of("curl", "-sk", "--noproxy", "*", "--max-time", "60", "-w",
+                "%{http_code}", "https://" + ADDRESS + ":7400" + path));
+        command.addAll(List.of(options));
+        return new String(new ProcessBuilder(command).start().getInputStream().readAllBytes(), UTF_8);
     }
 
     private String run(Containers containers, Chart chart, String container)

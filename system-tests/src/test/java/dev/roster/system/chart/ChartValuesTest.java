@@ -59,13 +59,12 @@ class ChartValuesTest {
             logFormat: xml                                    | /logFormat
             tracing: {endpoint: 'http://ann:secret@host'}     | /tracing/endpoint
             secretProperties: {a.b: {name: c}}                | /secretProperties/a.b
-            apply: {files: {a: {groups: {}}}}                 | apply.files needs an admin's credentials
+            apply: {files: {a: b}, tokenSecret: a, userSecret: b}     | apply has both tokenSecret and userSecret
             backup: {schedule: daily}                         | /backup/schedule
             backup: {s3Url: bucket}                           | /backup/s3Url
             backup: {enabled: true, tokenSecret: a}           | backup needs one of existingClaim and s3Url
-            backup: {enabled: true, existingClaim: a}         | backup needs one of tokenSecret and userSecret
             backup: {enabled: true, s3Url: 's3://a', s3Endpoint: 'https://b'}     | backup.s3Endpoint needs backup.s3Secret
-            serviceMonitor: {enabled: true}                   | serviceMonitor needs one of tokenSecret and userSecret
+            serviceMonitor: {enabled: true, tokenSecret: a, userSecret: b}    | serviceMonitor has both
             certManager: {issuerRef: {kind: Issuer}}          | /certManager/issuerRef
             certManager: {clients: true, dnsNames: [a.org]}   | certManager.dnsNames lacks demo-roster.infra.svc
             auth: {kubernetes: {enabled: true}}               | auth.kubernetes.applications is empty

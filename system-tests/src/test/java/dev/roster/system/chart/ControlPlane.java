@@ -138,7 +138,8 @@ final class ControlPlane implements AutoCloseable {
     void startControllers() throws IOException {
         start(programs.resolve("kube-controller-manager"), "--kubeconfig=" + file("kubeconfig"), "--secure-port=0",
                 "--leader-elect=false", "--root-ca-file=" + file("apiserver.crt"),
-                "--controllers=statefulset,job,garbagecollector,serviceaccount,"
+                "--service-account-private-key-file=" + file("apiserver.key"),
+                "--controllers=statefulset,job,garbagecollector,serviceaccount,serviceaccount-token,"
                         + "deployment,replicaset,endpoint,endpointslice,root-ca-cert-publisher");
     }
 

@@ -65,13 +65,13 @@ public final class ApiSecurity {
         return request.getMethod().equals("GET") && OPEN.contains(request.getRequestURI());
     }
 
-    public SecurityFilterChain chain(HttpSecurity http, Authenticator authenticator) {
+    public SecurityFilterChain chain(HttpSecurity http, Authenticator authenticator, JobTokens jobs) {
         SecurityContextRepository contexts = new RequestAttributeSecurityContextRepository();
         return http.securityMatcher(ApiPaths.PATTERNS).csrf(AbstractHttpConfigurer::disable)
                 .logout(AbstractHttpConfigurer::disable).requestCache(AbstractHttpConfigurer::disable)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .securityContext(context -> context.securityContextRepository(contexts))
-                .addFilterBefore(new CallerAuthenticationFilter(authenticator, contexts, table, problems),
+                .addFilterBefore(new CallerAuthenticationFilter(authenticator, jobs, contexts, table, problems),
                         AnonymousAuthenticationFilter.class)
                 .addFilterBefore(new BrowserRules(problems, ApiSecurity::isOpen), AnonymousAuthenticationFilter.class)
                 .authorizeHttpRequests(

@@ -33,13 +33,16 @@ final class CallerAuthenticationFilter extends OncePerRequestFilter {
     private static final String CERTIFICATES = "jakarta.servlet.request.X509Certificate";
 
     private final Authenticator authenticator;
+    private final JobTokens jobs;
     private final SecurityContextRepository contexts;
     private final ProblemTable problems;
     private final ProblemWriter writer;
 
-    CallerAuthenticationFilter(Authenticator authenticator, SecurityContextRepository contexts, ProblemTable problems,
+    CallerAuthenticationFilter(Authenticator authenticator, JobTokens jobs, SecurityContextRepository contexts,
+            ProblemTable problems,
             ProblemWriter writer) {
         this.authenticator = authenticator;
+        this.jobs = jobs;
         this.contexts = contexts;
         this.problems = problems;
         this.writer = writer;
@@ -60,7 +63,8 @@ final class CallerAuthenticationFilter extends OncePerRequestFilter {
     private Optional<Caller> findCaller(HttpServletRequest request) {
         Credentials sent = AuthorizationHeader.parse(Collections.list(request.getHeaders("Authorization")));
         if (sent != null) {
-            return Optional.of(authenticator.authenticate(sent, request.getRemoteAddr()));
+            return jobs.identify(sent, request)
+                    .or(() -> Optional.of(authenticator.authenticate(sent, request.getRemoteAddr())));
         }
         Credentials certificate = request.getAttribute(CERTIFICATES) instanceof X509Certificate[] chain
                 && chain.length > 0 ? new Credentials.Certificate(chain[0]) : null;
