@@ -61,6 +61,15 @@ record Chart(List<Manifest> manifests) {
         }
     }
 
+    /** Returns the text of a file in the chart's folder. */
+    static String file(String name) {
+        try {
+            return Files.readString(FOLDER.resolve(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     static Chart render() {
         return render("");
     }

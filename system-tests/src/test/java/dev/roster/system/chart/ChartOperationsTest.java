@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -31,6 +33,31 @@ class ChartOperationsTest {
                 .isEqualTo(Map.of("name", "prometheus", "key", "token"));
         assertThat(monitor.text("metadata.labels.release")).isEqualTo("kps");
         assertThat(chart.environment()).containsEntry("ROSTER_TRACING_ENDPOINT", "http://collector.observability:4318");
+    }
+
+    /** Without a cluster, as Argo CD renders it. */
+    @Test
+    void theProductionValuesRenderAlikeEachTimeAndNameAllTheirSecrets() {
+        String values = Chart.file("values-production.yaml");
+        var chart = Chart.renderAsGiven(values + "apply: {files: {a: {groups: {}}}}");
+
+        assertThat(Chart.renderAsGiven(values + "apply: {files: {a: {groups: {}}}}")).isEqualTo(chart);
+        assertThat(chart.kinds()).contains("PodDisruptionBudget/demo-roster", "CronJob/demo-roster-backup");
+        assertThat(chart.statefulSet().items("spec.volumeClaimTemplates")).hasSize(1);
+        assertThat(chart.only("NetworkPolicy", "demo-roster").items("spec.ingress"))
+                .allSatisfy(rule -> assertThat(rule.items("from")).isNotEmpty());
+        assertThat(chart.environment()).containsKey("SERVER_SSL_CERTIFICATE");
+
+        List<String> provided = Stream.concat(chart.matching("Secret").map(Manifest::name),
+                chart.matching("Certificate").map(one -> one.text("spec.secretName"))).toList();
+        assertThat(namesIn(chart.pods().toString(),
+                "(?:secretName|secret=\\{[^=]*(?:=\\[.*?], )?name|secretKeyRef=\\{key=\\w+, name)=([\\w-]+)"))
+                .filteredOn(name -> !provided.contains(name))
+                .containsExactlyInAnyOrderElementsOf(namesIn(values, "(?m)^# {3}(\\S+)"));
+    }
+
+    private static List<String> namesIn(String text, String regex) {
+        return Pattern.compile(regex).matcher(text).results().map(name -> name.group(1)).distinct().toList();
     }
 
     @Test

@@ -28,6 +28,8 @@ enum ValueSet {
              terminationGracePeriodSeconds: 90, priorityClassName: important, nodeSelector: {a: b},
              tolerations: [{key: a, operator: Exists}], affinity: {nodeAffinity: {}}}"""),
 
+    PRODUCTION(0, Chart.file("values-production.yaml")),
+
     SINGLE_SERVER(0, "replicaCount: 1"),
 
     LEAST(0, """
