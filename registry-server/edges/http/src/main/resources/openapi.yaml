@@ -1784,12 +1784,22 @@ paths:
       tags: [configuration]
       summary: Delete an item
       description: |
-        Needs `If-Match`. The deletion is a version of its own, without content; the history stays. Role editor.
+        Needs `If-Match`, except for a preview. The deletion is a version of its own, without content; the history stays while the
+        item can be brought back. An item that running instances use needs `confirm`. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
         - $ref: '#/components/parameters/ifMatch'
+        - $ref: '#/components/parameters/previewDeletion'
+        - $ref: '#/components/parameters/confirm'
       responses:
+        '200':
+          description: The preview
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Deletion'}
+              example: {name: orders, removes: [item default/orders], instances: [orders/orders-1], tokens: [], restorableUntil: '2026-02-28T12:00:00Z'}
         '204':
           description: It is deleted
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
@@ -2001,6 +2011,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/namespace'
         - {name: If-Match, in: header, description: '`*` says that the author has not read the expected versions, so disabled flags stay disabled', schema: {type: string}}
+        - $ref: '#/components/parameters/confirm'
       requestBody:
         required: true
         content:
@@ -2096,6 +2107,7 @@ paths:
         change set, unless `emergency` gives a reason. Role editor on the items that change, or on call for them.
       parameters:
         - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/confirm'
       requestBody:
         required: true
         content:
@@ -4164,7 +4176,7 @@ paths:
         Role editor; with `confirm`, admin of the namespace.
       parameters:
         - $ref: '#/components/parameters/namespace'
-        - {name: confirm, in: query, description: 'Id of a first commit that may replace and delete items', schema: {type: string}}
+        - {name: confirm, in: query, description: 'Id of a commit that may replace and delete items, as the first one or although they are in use', schema: {type: string}}
       responses:
         '200':
           description: The Git source and its sync status
@@ -4514,6 +4526,7 @@ paths:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/changeSet'
         - $ref: '#/components/parameters/ifMatch'
+        - $ref: '#/components/parameters/confirm'
       requestBody:
         required: true
         content:

@@ -108,11 +108,15 @@ public interface ConfigOperations {
     ConfigItem rollback(String name, long expectedVersion, RollbackRequest request);
 
     /**
-     * Deletes an item; its history stays.
+     * Deletes an item, which can be brought back for some time. If running instances use it, the server rejects that with
+     * {@code confirmation-required}.
      *
      * @param expectedVersion the version that is current as far as the caller knows
      */
     void delete(String name, long expectedVersion);
+
+    /** Deletes an item although running instances use it. */
+    void deleteInUse(String name, long expectedVersion);
 
     /** Returns the namespace's publishing policy. */
     PublishRules publishRules();

@@ -103,6 +103,12 @@ record HttpConfigs(Session session) implements ConfigOperations {
     }
 
     @Override
+    public void deleteInUse(String name, long expectedVersion) {
+        session.tell(
+                ifMatch(Call.unrepeatable("DELETE", item(name), null).withQuery("confirm", name), expectedVersion));
+    }
+
+    @Override
     public PublishRules publishRules() {
         return session.ask(Call.read(session.inNamespace().literal("/publish-rules")), PublishRules.class);
     }

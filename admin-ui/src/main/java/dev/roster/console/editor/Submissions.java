@@ -16,6 +16,7 @@ import dev.roster.api.config.RollbackRequest;
 import dev.roster.api.config.UndeleteRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.ConfirmationNeededException;
 import dev.roster.console.gateway.GatewayException;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
@@ -106,7 +107,7 @@ class Submissions {
             }
             String saved = "way.saved." + (review && step.way() == Way.SCHEDULE ? Way.REVIEW : step.way());
             Flash.done(redirect, saved, item.name(), set.id());
-        } catch (GatewayException e) {
+        } catch (GatewayException | ConfirmationNeededException e) {
             // The text is safe by now. Showing the form again would lead to a second change set.
             Flash.problem(redirect, "way.saved.only", item.name(), set.id());
         }

@@ -6,6 +6,8 @@ import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.PublishedConfig;
 import dev.roster.api.config.RollbackRequest;
+import dev.roster.api.deletion.Deletion;
+import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
@@ -84,11 +86,18 @@ record Undo(Item item, Action action, Situation situation, long base, @Nullable 
                 .addObject("situation", situation).addObject("step", step).addObject("ready", true)
                 .addObject("offers", situation.offers(step.way(), action))
                 .addObject("impact", impact(target))
+                .addObject("deletion", action == Action.DELETE ? deletion() : null)
                 .addObject("shown", target == null ? situation.current() : target)
                 .addObject("diff",
                         DiffView.between(situation.content(),
                                 result.map(PublishedConfig::content).orElse(target == null ? "" : target.content()),
                                 split));
+    }
+
+    private Deletion deletion() {
+        return item.api().ask(
+                ApiCall.delete(Item.PATH, item.namespace(), item.name()).query("preview", true).readOnly(),
+                Deletion.class);
     }
 
     /** Returns what a rollback would publish. If the server rejects it, it says why when the form is sent. */

@@ -33,7 +33,8 @@ public final class Api {
 
     /** Returns what a call is answered with. */
     public <T> T ask(ApiCall call, Class<T> type) {
-        return Calls.answer(() -> operations.ask(call, type));
+        return ConfirmationNeededException.unlessConfirmed(call,
+                sent -> Calls.answer(() -> operations.ask(sent, type)));
     }
 
     /** Returns what a call is answered with, nothing if the server refuses it with {@code code}. */
@@ -68,7 +69,10 @@ public final class Api {
 
     /** Makes a call whose answer does not matter. */
     public void tell(ApiCall call) {
-        Calls.tell(() -> operations.tell(call));
+        var _ = ConfirmationNeededException.unlessConfirmed(call, sent -> {
+            Calls.tell(() -> operations.tell(sent));
+            return true;
+        });
     }
 
     /** Sends a call once and returns the response, whatever its status. */

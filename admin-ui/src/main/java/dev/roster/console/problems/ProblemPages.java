@@ -2,6 +2,7 @@ package dev.roster.console.problems;
 
 import dev.roster.api.Problem;
 import dev.roster.client.RosterRejectedException;
+import dev.roster.console.gateway.ConfirmationNeededException;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.ServerAwayException;
 import dev.roster.console.layout.Shells;
@@ -59,6 +60,15 @@ class ProblemPages {
             default -> "failed";
         };
         return pageWithForm(new ProblemPage(kind, problem.status(), problem, null), request);
+    }
+
+    @ExceptionHandler
+    ModelAndView unconfirmed(ConfirmationNeededException e, HttpServletRequest request) {
+        ModelAndView page = pageWithForm(new ProblemPage("conflict", e.problem().status(), e.problem(), null), request);
+        if (page.getModel().containsKey("unsent")) {
+            page.setViewName("console/problems/confirm");
+        }
+        return page;
     }
 
     /** The client refuses to make a path of a name such as {@code ..}, before anything is asked. */

@@ -27,6 +27,11 @@ public record Deletion(String name, List<String> removes, List<String> instances
         tokens = List.copyOf(tokens);
     }
 
+    /** Returns it with the end of its restorable time. */
+    public Deletion withRestorableUntil(Instant until) {
+        return new Deletion(name, removes, instances, tokens, reason, until);
+    }
+
     /** Returns whether it waits for a confirmation. */
     public boolean needsConfirmation() {
         return reason != null || !instances.isEmpty() || !tokens.isEmpty();

@@ -14,6 +14,7 @@ import dev.roster.cli.command.CommandGroup;
 import dev.roster.cli.command.Result;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.ApiCommand;
+import dev.roster.cli.connection.DeletionOptions;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.connection.NamespaceOptions;
 import dev.roster.cli.publish.ChangeSets;
@@ -217,6 +218,9 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
         @Mixin
         private final WaitOptions waiting = new WaitOptions();
 
+        @Mixin
+        private final DeletionOptions.Confirmations confirmations = new DeletionOptions.Confirmations();
+
         @Override
         protected Result run(NamespaceApi api) throws InterruptedException {
             ChangeSet set = read(api, id);
@@ -230,7 +234,9 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
                 return waiting.reportEarlier(api, versions(api, set));
             }
             return waiting.report(api,
-                    versions(api, ChangeSets.act(api, id, set.number(), ChangeSetActionRequest.Action.PUBLISH, null)));
+                    versions(api, api.ask(confirmations.addTo(
+                            ChangeSets.action(api, id, set.number(), ChangeSetActionRequest.Action.PUBLISH, null)),
+                            ChangeSet.class)));
         }
 
         private static Published versions(NamespaceApi api, ChangeSet set) {

@@ -16,6 +16,7 @@ import dev.roster.cli.command.Table;
 import dev.roster.cli.config.Diagnostic;
 import dev.roster.cli.config.EarlierRuns;
 import dev.roster.cli.connection.ApiCommand;
+import dev.roster.cli.connection.DeletionOptions;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.PublishOptions;
 import dev.roster.cli.publish.Published;
@@ -65,6 +66,9 @@ final class RevertCommand extends ApiCommand {
 
     @Mixin
     private final WaitOptions waiting = new WaitOptions();
+
+    @Mixin
+    private final DeletionOptions.Confirmations confirmations = new DeletionOptions.Confirmations();
 
     @Override
     protected Result run(NamespaceApi api) throws InterruptedException, Refused {
@@ -177,7 +181,7 @@ final class RevertCommand extends ApiCommand {
         Long number = Long.valueOf(named.group(2));
         String item = named.group(1);
         ApiCall call = api.post("/config-undos");
-        return api.ask((revision == null ? call.readOnly() : call)
+        return api.ask((revision == null ? call.readOnly() : confirmations.addTo(call))
                 .body(new UndoRequest(item == null ? number : null, null, null, revision == null, revision, conflicts,
                         restoreSecrets, enableFlags, publishing.comment(), publishing.emergency(),
                         item == null ? null : Map.of(item, List.of(number)))),

@@ -12,7 +12,8 @@ public final class ConfigCommand extends NamespaceOptions implements CommandGrou
     public List<Class<?>> actions() {
         return List.of(ReadCommands.ListItems.class, ReadCommands.Get.class, EditCommands.SetProperties.class,
                 EditCommands.Edit.class, FileCommands.Diff.class, FileCommands.Check.class, FileCommands.Publish.class,
-                ReadCommands.History.class, EditCommands.Rollback.class, ExplainCommand.class, SearchCommand.class,
+                ReadCommands.History.class, EditCommands.Rollback.class, DeleteCommands.Delete.class,
+                DeleteCommands.Undelete.class, ClientsCommand.class, ExplainCommand.class, SearchCommand.class,
                 ConfigExportCommand.class, ConfigImportCommand.class, ConfigOrderCommand.class,
                 ConfigPromoteCommand.class, ConfigSpecificCommand.class, ConfigRetentionCommand.class,
                 ConfigPurgeCommand.class, ConfigEncryptCommand.class);

@@ -37,9 +37,20 @@ public final class DeletionOptions {
 
     /** Previews the deletion that a request stands for, or passes the request with its confirmations to an action. */
     public Result run(ApiOperations api, ApiCall call, Function<ApiCall, Result> action) {
-        if (!preview) {
-            return action.apply(confirmations.addTo(call));
-        }
+        return preview ? preview(api, call) : action.apply(confirmed(call));
+    }
+
+    public boolean isPreview() {
+        return preview;
+    }
+
+    /** Returns a request with the confirmations. */
+    public ApiCall confirmed(ApiCall call) {
+        return confirmations.addTo(call);
+    }
+
+    /** Previews the deletion that a request stands for. */
+    public static Result preview(ApiOperations api, ApiCall call) {
         Deletion deletion = api.ask(call.query("preview", true).readOnly(), Deletion.class);
         return Result.of(deletion, describe(deletion) + "\nNothing was changed.");
     }

@@ -60,8 +60,14 @@ public final class ChangeSets {
      */
     public static ChangeSet act(NamespaceApi api, long id, long number, ChangeSetActionRequest.Action action,
             @Nullable String comment) {
-        return api.ask(api.post("/change-sets/{id}/actions", id).replacing(number)
-                .body(new ChangeSetActionRequest(action, comment, null, null, null)), ChangeSet.class);
+        return api.ask(action(api, id, number, action, comment), ChangeSet.class);
+    }
+
+    /** Returns the request for {@link #act}. */
+    public static ApiCall action(NamespaceApi api, long id, long number, ChangeSetActionRequest.Action action,
+            @Nullable String comment) {
+        return api.post("/change-sets/{id}/actions", id).replacing(number)
+                .body(new ChangeSetActionRequest(action, comment, null, null, null));
     }
 
     /** Returns a draft with its secrets encrypted. */

@@ -13,6 +13,7 @@ import dev.roster.client.RosterRejectedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -63,9 +64,14 @@ public final class PublishOptions {
 
     /** Makes all changes or none. Those that are forced over whichever version is current enable no disabled flag. */
     public Published publish(NamespaceApi api, List<ConfigChangeRequest> changes, boolean forced) {
+        return publish(api, changes, call -> forced ? call.header("If-Match", "*") : call);
+    }
+
+    /** Makes all changes or none, by a request that a function completes. */
+    public Published publish(NamespaceApi api, List<ConfigChangeRequest> changes, UnaryOperator<ApiCall> complete) {
         return publish(api, () -> {
             ApiCall call = api.post("/config-changes").body(new ConfigChangesRequest(changes, emergency));
-            ConfigChanges made = api.ask(forced ? call.header("If-Match", "*") : call, ConfigChanges.class);
+            ConfigChanges made = api.ask(complete.apply(call), ConfigChanges.class);
             Objects.requireNonNullElse(made.kept(), List.<UndoNote>of()).stream()
                     .filter(one -> one.reason() == UndoReason.DISABLED_FLAG)
                     .forEach(one -> api.terminal().err().println(

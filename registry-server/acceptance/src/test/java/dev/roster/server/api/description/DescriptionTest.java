@@ -6,6 +6,7 @@ import static dev.roster.server.api.description.Description.schemaName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.Page;
+import dev.roster.api.deletion.Deletion;
 import dev.roster.server.ServerTest;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -146,6 +147,10 @@ class DescriptionTest extends ServerTest {
                 if (Stream.of(handler.getMethodParameters()).map(one -> one.getParameterAnnotation(RequestHeader.class))
                         .anyMatch(header -> header != null && header.name().equals("Prefer"))) {
                     assertThat(successes.remove(204)).as(name + " has a body only on request").isTrue();
+                }
+                if (type == Deletion.class) {
+                    // Only the preview has a body.
+                    successes.remove(204);
                 }
                 assertThat(successes).as(name).isNotEmpty().isSubsetOf(200, 201, 202);
                 successes.forEach(status -> assertThat(

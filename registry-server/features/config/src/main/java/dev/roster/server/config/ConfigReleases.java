@@ -1,5 +1,6 @@
 package dev.roster.server.config;
 
+import dev.roster.api.deletion.Deletion;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.FollowsGitException;
@@ -118,7 +119,7 @@ public final class ConfigReleases {
         this.large = large;
         this.vault = vault;
         this.upstream = upstream;
-        this.rules = new WriteRules(clock, vault, planned);
+        this.rules = new WriteRules(clock, vault, planned, false);
         this.store = store;
         this.metrics = new ConfigMetrics(meters);
     }
@@ -181,6 +182,11 @@ public final class ConfigReleases {
      */
     public ReleaseEntry delete(Caller caller, ItemKey item, @Nullable Long expectedVersion) {
         return apply(caller, new ItemChange.Delete(item, expectedVersion, null)).release().entry();
+    }
+
+    /** Describes the deletion of an item, without its restorable time. Checks no access. */
+    public Deletion deletion(ItemKey item) {
+        return rules.deletion(item);
     }
 
     /**

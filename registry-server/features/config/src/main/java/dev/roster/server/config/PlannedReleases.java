@@ -1,5 +1,6 @@
 package dev.roster.server.config;
 
+import dev.roster.api.deletion.Deletion;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import java.util.List;
@@ -9,6 +10,9 @@ public interface PlannedReleases {
 
     /** Returns whether a running client subscribes to an item, which need not exist. */
     boolean hasClients(ItemKey item);
+
+    /** Describes the deletion of an item, with the running instances whose reports name it. */
+    Deletion deletion(ItemKey item);
 
     /** Returns the operation that starts the gray release of a staged version. */
     Operation start(PendingChange change, ReleaseEntry staged, long baseVersion, List<RolloutPolicy.Step> steps);

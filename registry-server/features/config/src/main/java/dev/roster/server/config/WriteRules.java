@@ -1,5 +1,6 @@
 package dev.roster.server.config;
 
+import dev.roster.api.deletion.Deletion;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
@@ -7,6 +8,7 @@ import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.secret.KeptSecrets;
 import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.deletion.Deletions;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.NamespaceQuota;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The one decision that every write of an item passes, whichever way it comes, and that a preview shows. It covers review,
- * {@link FlagStops}, {@link Mistakes}, secrets, references, schema, kind, quota, size and the {@link DefaultPlan}. Thread-safe.
+ * {@link FlagStops}, {@link Mistakes}, secrets, references, schema, kind, quota, size, the {@link DefaultPlan} and the
+ * confirmation of {@link Deletions}. Thread-safe.
  *
  * <p>These are all the exceptions:
  * <ul>
@@ -30,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <li>A {@link ItemChange.Repair} skips mistakes and the schema, and the kind too if the current version fails that. So an item that was
  * stored before a check existed can still be stopped.
  * <li>A Git commit decides alone which values are secrets: a plain one is readable in the repository anyway.
+ * <li>A preview needs no confirmation, nor does the promotion of a deletion that was confirmed when it was staged. A Git commit
+ * has left out the deletions that wait.
  * </ul>
  */
 public final class WriteRules {
@@ -37,6 +42,7 @@ public final class WriteRules {
     private final InstantSource clock;
     private final SecretVault vault;
     private final @Nullable PlannedReleases planned;
+    private final boolean previews;
 
     /** Why a plan needs no review. */
     public enum Exemption {
@@ -54,10 +60,11 @@ public final class WriteRules {
 
     /** Creates rules that ignore default plans. */
     public WriteRules(InstantSource clock, SecretVault vault) {
-        this(clock, vault, null);
+        this(clock, vault, null, false);
     }
 
-    WriteRules(InstantSource clock, SecretVault vault, @Nullable PlannedReleases planned) {
+    WriteRules(InstantSource clock, SecretVault vault, @Nullable PlannedReleases planned, boolean previews) {
+        this.previews = previews;
         this.planned = planned;
         this.clock = clock;
         this.vault = vault;
@@ -65,7 +72,7 @@ public final class WriteRules {
 
     /** Returns the same rules for a preview. These store no data key for a namespace's first secret. */
     public WriteRules previewing() {
-        return new WriteRules(clock, vault.previewing(), planned);
+        return new WriteRules(clock, vault.previewing(), planned, true);
     }
 
     /**
@@ -99,7 +106,17 @@ public final class WriteRules {
             proposal.require(NamespaceRules.unchanged(view, namespace));
             requireRoom(view, namespace, proposal);
         }
+        if (!previews && plan.exemption() != Exemption.GRAY_PROMOTION && plan.exemption() != Exemption.GIT_COMMIT) {
+            Deletions.require(plan.changes().stream().filter(ItemChange.Delete.class::isInstance)
+                    .map(change -> deletion(change.item())).toList());
+        }
         return proposal;
+    }
+
+    Deletion deletion(ItemKey item) {
+        return planned == null
+                ? new Deletion(item.name().value(), List.of("item " + item), List.of(), List.of(), null, null)
+                : planned.deletion(item);
     }
 
     /** Returns the emergency if the changes are to be reviewed afterwards. */

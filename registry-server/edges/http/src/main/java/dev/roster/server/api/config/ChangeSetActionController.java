@@ -13,6 +13,7 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Confirmable;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.RequiresRole;
 import java.time.Instant;
@@ -49,6 +50,7 @@ final class ChangeSetActionController {
     @PostMapping(path = "/api/v1/namespaces/{namespace}/change-sets/{changeSet}/actions", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
     @Heavy
+    @Confirmable
     @Audited("config.change-set-action")
     ResponseEntity<ChangeSet> act(Caller caller, @PathVariable String namespace, @PathVariable long changeSet,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
@@ -63,7 +65,9 @@ final class ChangeSetActionController {
     private dev.roster.server.config.changeset.ChangeSet act(Caller caller, ChangeSetKey key, long seen,
             ChangeSetActionRequest request) {
         return switch (request.action()) {
-            case REQUEST_REVIEW -> reviews.request(caller, key, seen, request.publishAt());
+            case REQUEST_REVIEW -> request.publishAt() == null
+                    ? reviews.request(caller, key, seen)
+                    : publisher.confirming(caller, key, () -> reviews.request(caller, key, seen, request.publishAt()));
             case APPROVE -> reviews.approve(caller, key, seen, request.comment());
             case REJECT -> reviews.reject(caller, key, seen, request.comment());
             case REOPEN -> reviews.reopen(caller, key, seen);

@@ -15,6 +15,7 @@ import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Confirmable;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.RequiresRole;
@@ -45,6 +46,7 @@ final class ChangesController {
     @PostMapping(path = "/api/v1/namespaces/{namespace}/config-changes", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
     @Heavy
+    @Confirmable
     @Audited("config.change-many")
     ResponseEntity<ConfigChanges> change(Caller caller, @PathVariable String namespace,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,

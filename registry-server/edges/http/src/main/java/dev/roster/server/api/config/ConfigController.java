@@ -60,7 +60,6 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -199,17 +198,6 @@ final class ConfigController {
                         ? null
                         : releases.listVersions(caller, key, 1, null).versions().getFirst().version(),
                 seen -> releases.undelete(caller, key, seen, request.comment())));
-    }
-
-    @DeleteMapping("/{item}")
-    @RequiresRole(Role.EDITOR)
-    @Audited(value = "config.delete", priority = WritePriority.MAKING_ROOM)
-    ResponseEntity<Void> delete(Caller caller, @PathVariable String namespace, @PathVariable String item,
-            @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch) {
-        ItemKey key = key(namespace, item);
-        ReleaseEntry deletion = VersionTag.change(ifMatch, current(caller, key),
-                seen -> releases.delete(caller, key, seen));
-        return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(deletion.revision())).build();
     }
 
     private Supplier<@Nullable Long> current(Caller caller, ItemKey key) {

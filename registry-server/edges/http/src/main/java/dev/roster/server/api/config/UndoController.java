@@ -16,6 +16,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Confirmable;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -44,6 +45,7 @@ final class UndoController {
     @PostMapping(path = "/api/v1/namespaces/{namespace}/config-undos", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
     @Heavy
+    @Confirmable
     @Audited(value = "config.undo", priority = WritePriority.INCIDENT)
     ResponseEntity<UndoResult> undo(Caller caller, @PathVariable String namespace, @RequestBody UndoRequest request) {
         AuditContext.addToTarget("changeSet", request.changeSet());

@@ -27,6 +27,7 @@ import dev.roster.server.config.reference.SecretChange;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.history.Decision;
 import dev.roster.server.history.DecisionHistory;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
@@ -56,6 +57,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -178,7 +180,7 @@ public final class ChangeSetPublisher {
     public ChangeSet schedule(Caller caller, ChangeSetKey key, long expectedNumber, Instant at) {
         Instant now = clock.instant();
         Schedule schedule = checkedSchedule(caller, at, now);
-        return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
+        return confirming(caller, key, () -> ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
             if (set.status() == Status.IN_REVIEW) {
                 return ChangeSetUpdate.of(set.with(Status.IN_REVIEW, caller.name(), now).withSchedule(schedule))
                         .decided(view, Decision.Kind.SCHEDULED, caller.name(), schedule.at().toString());
@@ -188,7 +190,12 @@ public final class ChangeSetPublisher {
             requireApproved(view, set);
             return ChangeSetUpdate.scheduled(set, schedule, caller.name(), now).decided(view, Decision.Kind.SCHEDULED,
                     caller.name(), schedule.at().toString());
-        });
+        }));
+    }
+
+    /** Runs a step that schedules a change set. Its deletions are confirmed now, since no user is there when it is due. */
+    public ChangeSet confirming(Caller caller, ChangeSetKey key, Supplier<ChangeSet> scheduling) {
+        return new ScheduledDeletions(store, key).confirm(caller, releases, scheduling);
     }
 
     /** Validates the time and the caller, and returns a schedule on the caller's behalf. */
@@ -230,6 +237,7 @@ public final class ChangeSetPublisher {
             return AuditContext
                     .outside(() -> failed(key, seen, held.get() + ". Publish or schedule it again, or abandon it."));
         }
+        AuditContext.confirm(new ScheduledDeletions(store, key).confirmed());
         try {
             return Optional.of(publish(key, author, Set.of(), null, UnaryOperator.identity(),
                     (view, set) -> {
@@ -242,6 +250,8 @@ public final class ChangeSetPublisher {
             return Optional.empty();
         } catch (VersionMismatchException e) {
             return AuditContext.outside(() -> failed(key, seen, outdated(e)));
+        } catch (ProblemException e) {
+            return AuditContext.outside(() -> failed(key, seen, e.report().detail()));
         } catch (ConfigException | ChangeSetException | AccessException | InvalidArgumentException
                 | SecretException e) {
             return AuditContext.outside(() -> failed(key, seen, e.getMessage()));

@@ -1,5 +1,7 @@
 package dev.roster.server.config.delivery;
 
+import dev.roster.api.deletion.Deletion;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.delivery.Adoption.Client;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ClientHealth.Standing;
@@ -35,6 +37,14 @@ public record ItemSubscribers(int count, List<Count> versions, Map<Client, Stand
     /** Returns the named ones that are not known to have ended. */
     public List<Client> alive() {
         return in(EnumSet.complementOf(EnumSet.of(State.CRASHED, State.STOPPED)));
+    }
+
+    /** Describes the deletion of their item. Other members name only some of their clients. */
+    public Deletion deletionOf(ItemKey item) {
+        return new Deletion(item.name().value(), List.of("item " + item),
+                alive().stream().map(one -> (one.application() == null ? "" : one.application() + "/") + one.id())
+                        .sorted().toList(),
+                List.of(), complete ? null : count + " clients subscribe to it", null);
     }
 
     private List<Client> in(Set<State> states) {

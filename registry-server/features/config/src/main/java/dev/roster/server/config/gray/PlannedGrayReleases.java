@@ -1,5 +1,6 @@
 package dev.roster.server.config.gray;
 
+import dev.roster.api.deletion.Deletion;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.PendingChange;
@@ -28,6 +29,11 @@ public final class PlannedGrayReleases implements PlannedReleases {
     @Override
     public boolean hasClients(ItemKey item) {
         return reports.subscribers(item).count() > 0;
+    }
+
+    @Override
+    public Deletion deletion(ItemKey item) {
+        return reports.subscribers(item).deletionOf(item);
     }
 
     @Override

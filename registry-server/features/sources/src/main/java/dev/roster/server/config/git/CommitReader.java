@@ -97,7 +97,7 @@ final class CommitReader {
      * @param tracking stores the files that differ
      * @param losses existing items that are replaced or deleted
      * @param unavailable paths of broken files that have no good version
-     * @param failure names the broken files, null if there are none
+     * @param failure names the broken files and the deletions that wait, null if there are none
      */
     record Difference(List<ItemChange> changes, List<Operation> tracking, List<FileWarning> notes,
             List<FileWarning> losses, List<String> unavailable, @Nullable Failure failure) {
@@ -140,7 +140,7 @@ final class CommitReader {
      *
      * @throws FailedException if nothing of the commit can be published
      */
-    Difference read(Portion portion) {
+    Difference read(Portion portion, HeldDeletions held) {
         List<Entry> files = contents.list();
         slots.putAll(layout.of(files.stream().map(Entry::path).toList()));
         files.forEach(file -> entries.put(file.path(), file));
@@ -161,7 +161,8 @@ final class CommitReader {
                                     : " that include and exclude select")
                     : countFaults());
         }
-        Set<ItemName> names = after.values().stream().map(TrackedFile::item).collect(Collectors.toSet());
+        Set<ItemName> names = after.values().stream().map(TrackedFile::item)
+                .collect(Collectors.toCollection(HashSet::new));
         if (names.size() < after.size()) {
             throw refused(countFaults() + ", and another file takes the item of one that is held back");
         }
@@ -170,14 +171,44 @@ final class CommitReader {
                 publish(path, usable, false);
             }
         });
-        items.itemKeys(namespace, null, item -> !names.contains(item.name()), MAX_FILES + 1).stream()
-                .filter(item -> pending(item.name()).filter(PendingChange::deletes).isEmpty()).forEach(this::delete);
+        List<FileWarning> inUse = deleteAllBut(names, held);
         repeatPending(files, names);
-        Failure failure = faults.isEmpty()
+        return new Difference(changes, tracking(), allNotes(), losses, List.copyOf(unavailable), failure(inUse));
+    }
+
+    /** Returns the deletions that wait, and adds their items to those that stay. */
+    private List<FileWarning> deleteAllBut(Set<ItemName> staying, HeldDeletions held) {
+        Map<ItemName, Map.Entry<String, TrackedFile>> tracked = new HashMap<>();
+        before.entrySet().forEach(file -> tracked.put(file.getValue().item(), file));
+        List<FileWarning> inUse = new ArrayList<>();
+        for (ItemKey item : items.itemKeys(namespace, null,
+                one -> !staying.contains(one.name()) && pending(one.name()).filter(PendingChange::deletes).isEmpty(),
+                MAX_FILES + 1)) {
+            Map.Entry<String, TrackedFile> file = tracked.get(item.name());
+            losses.add(FileWarning.of(item.name().value(), "is deleted, since no file stands for it"));
+            held.of(item, file == null ? "" : file.getValue().blob()).ifPresentOrElse(hold -> {
+                staying.add(item.name());
+                inUse.add(
+                        FileWarning.of(item.name().value(), "has no file, but is not deleted, because " + hold.why()));
+                if (file != null) {
+                    after.putIfAbsent(file.getKey(), new TrackedFile(item.name(), hold.mark()));
+                }
+            }, () -> delete(item));
+        }
+        return inUse;
+    }
+
+    private @Nullable Failure failure(List<FileWarning> inUse) {
+        if (!faults.isEmpty()) {
+            return new Failure(Cause.REFUSED, branch.head(),
+                    countFaults() + ". The files of other applications are published",
+                    Stream.concat(faults.stream(), inUse.stream()).toList());
+        }
+        return inUse.isEmpty()
                 ? null
-                : new Failure(Cause.REFUSED, branch.head(),
-                        countFaults() + ". The files of other applications are published", faults);
-        return new Difference(changes, tracking(), allNotes(), losses, List.copyOf(unavailable), failure);
+                : new Failure(Cause.UNCONFIRMED, branch.head(), "The commit is published, except that it deletes "
+                        + inUse.size() + (inUse.size() == 1 ? " item" : " items")
+                        + " in use. Put the files back, or confirm it", inUse);
     }
 
     private Optional<PendingChange> pending(ItemName item) {
@@ -463,7 +494,6 @@ final class CommitReader {
     private void delete(ItemKey item) {
         overrides = overrides.without(item.name(), _ -> true);
         changes.add(new ItemChange.Delete(item, items.findLast(item).orElseThrow().version(), branch.head().comment()));
-        losses.add(FileWarning.of(item.name().value(), "is deleted, since no file stands for it"));
     }
 
     private List<Operation> tracking() {

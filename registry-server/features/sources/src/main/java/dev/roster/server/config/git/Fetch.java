@@ -30,7 +30,10 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
         UNREACHABLE,
         /** The commit has broken files or exceeds a limit. */
         REFUSED,
-        /** The first commit from a location would replace or delete items, or that after a restore may have been stopped. */
+        /**
+         * The first commit from a location would replace or delete items, that after a restore may have been stopped, or
+         * one deletes items in use.
+         */
         UNCONFIRMED
     }
 

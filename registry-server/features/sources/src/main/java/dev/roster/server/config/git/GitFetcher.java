@@ -93,7 +93,7 @@ public final class GitFetcher {
     /**
      * Fetches now. An unreachable repository or invalid commit does not throw; {@link GitSources#get} reports it.
      *
-     * @param confirmed id of a commit that may replace and delete existing items, null for none
+     * @param confirmed id of a commit that may replace and delete existing items, also those in use; null for none
      * @throws GitUnavailableException if this member is too busy
      */
     public void fetch(Caller caller, NamespaceName namespace, @Nullable String confirmed) {
@@ -112,7 +112,7 @@ public final class GitFetcher {
     void fetch(NamespaceName namespace, @Nullable String confirmed) {
         String outcome = access.inTurn(namespace, () -> AuditContext.outside(
                 () -> OptimisticChange.byThePresent(store, MAX_ATTEMPTS,
-                        view -> new Attempt(view, namespace).make(confirmed))))
+                        view -> new Attempt(view, namespace, confirmed).make())))
                 .orElseThrow(
                         () -> new GitUnavailableException(namespace, "Other members fetch or push at the same time"));
         metrics.countFetch(outcome);
@@ -124,8 +124,10 @@ public final class GitFetcher {
         private final GitSource source;
         private final List<Compare> unchanged;
         private final @Nullable Failure lastFailure;
+        private final @Nullable String confirmed;
 
-        Attempt(ReadView view, NamespaceName namespace) {
+        Attempt(ReadView view, NamespaceName namespace, @Nullable String confirmed) {
+            this.confirmed = confirmed;
             this.view = view;
             this.namespace = namespace;
             this.source = GitSource.get(view, namespace);
@@ -135,7 +137,7 @@ public final class GitFetcher {
         }
 
         /** Returns the outcome as its metric tag, empty if a concurrent change won. */
-        Optional<String> make(@Nullable String confirmed) {
+        Optional<String> make() {
             try (Branch branch = access.fetch(namespace, source)) {
                 // The earlier view may have been compacted during the fetch.
                 ReadView now = requireUnchanged(store.view());
@@ -196,7 +198,7 @@ public final class GitFetcher {
                 return Optional.empty();
             }
             warn(failure);
-            return Optional.of(failure == null ? "unchanged" : "refused");
+            return Optional.of(failure == null ? "unchanged" : failure.cause().name().toLowerCase(Locale.ROOT));
         }
 
         private AppliedCommit applied(Commit head, Instant at, Difference difference) {
@@ -214,7 +216,9 @@ public final class GitFetcher {
         private Difference read(Branch branch, Portion portion) {
             return new CommitReader(requireUnchanged(store.view()), namespace, source.settings(), branch,
                     access.vault())
-                    .read(portion);
+                    .read(portion, branch.head().id().equals(confirmed)
+                            ? HeldDeletions.CONFIRMED
+                            : new HeldDeletions(releases::deletion, clock.instant()));
         }
 
         /** Returns why a part of the commit is not published, null if all is. */
