@@ -3176,6 +3176,7 @@ paths:
           description: Its profiles in this namespace; by default the same
           schema: {type: string}
           example: eu
+        - {name: byProperty, in: query, description: Whether each item lists its properties that differ, schema: {type: boolean, default: false}}
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
       responses:
@@ -3213,7 +3214,8 @@ paths:
         Creates one change set, and requests review if the namespace requires it. Publishes nothing. Responds with 409 if an item
         involved, or its environment-specific marks, changed on either side after `revision`. A whole item keeps the target's
         secrets and their logins, and leaves out the source's inline secrets. To move a secret, name it in `properties` or set
-        `includeSecrets`; that needs the right to read the source's secrets. Role editor, and reader in the source.
+        `includeSecrets`; that needs the right to read the source's secrets. A namespace that follows Git and takes no edits needs
+        `branch` or `files`. Role reader in the source, and editor here; for `files` and their preview, reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
       requestBody:
@@ -3242,6 +3244,7 @@ paths:
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/GitSourceNotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/BodyTooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
@@ -4192,6 +4195,34 @@ paths:
                  files: 0, pending: false, fetchedAt: '2026-11-21T09:05:00Z',
                  failure: {cause: refused, commit: {id: 9fceb02d0ae598e95dc970b74767f19372d61af8, author: orders-team, subject: Raise the pool},
                    reason: 1 file is broken, faults: [{file: orders.yml, line: 3, column: 7, text: mapping values are not allowed here}]}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/GitSourceNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/git/commits/{commit}/fetch:
+    post:
+      operationId: fetchGitCommit
+      tags: [configuration]
+      summary: Fetch from Git and find what became of a commit
+      description: |
+        Publishes the head of the branch, as the next poll would. Then looks for the commit among the branch's latest, and returns the
+        versions that have its changes. Role reader, of all items.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: commit, in: path, required: true, description: 'All 40 digits of its id', schema: {type: string}, example: 9fceb02d0ae598e95dc970b74767f19372d61af8}
+      responses:
+        '200':
+          description: What has become of the commit
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GitOutcome'}
+              example: {inBranch: true, undone: [], versions: [{item: orders, version: 4, action: published}]}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -12330,6 +12361,37 @@ components:
         tagsAndCommits: {type: boolean, description: 'Whether Config clients may name any tag or commit as their label'}
         overrides: {type: array, items: {$ref: '#/components/schemas/GitOverride'}, description: Flags that are disabled although the repository enables them; left out if there are none}
         rollouts: {type: array, items: {$ref: '#/components/schemas/GitRollout'}, description: Changes that the default plan has not put into effect for all clients; left out if there are none}
+    GitOutcome:
+      type: object
+      required: [inBranch, undone, versions]
+      properties:
+        inBranch: {type: boolean, description: Whether it is among the latest commits of the branch}
+        failure: {$ref: '#/components/schemas/GitFailure', description: Why it is not published completely}
+        undone: {type: array, items: {type: string}, description: 'The files that it changed, and that a later commit has changed back'}
+        versions: {type: array, items: {$ref: '#/components/schemas/GitItemVersion'}, description: The latest versions of the items that it changed}
+    GitItemVersion:
+      type: object
+      required: [item, version, action]
+      properties:
+        item: {type: string}
+        version: {type: integer, format: int64}
+        action: {$ref: '#/components/schemas/Action'}
+    GitProposal:
+      type: object
+      required: [url, base, files, neededSecrets]
+      properties:
+        url: {type: string}
+        base: {type: string, description: The branch that the namespace follows}
+        commit: {$ref: '#/components/schemas/GitCommit', description: That of the new branch}
+        files: {type: array, items: {$ref: '#/components/schemas/GitFile'}}
+        neededSecrets: {type: array, items: {type: string}, description: 'For a person: the secrets that the target still lacks'}
+    GitFile:
+      type: object
+      required: [path]
+      properties:
+        path: {type: string, description: From the top of the repository}
+        replaces: {type: string, description: 'The id of its blob in the branch; absent if it is new'}
+        content: {type: string, description: 'Its new bytes in Base64; absent if it is deleted'}
     GitRollout:
       type: object
       required: [item, version, running]
@@ -12721,6 +12783,7 @@ components:
         toVersion: {type: integer, format: int64, description: Absent if promoting creates the item}
         obstacle: {$ref: '#/components/schemas/PromotionObstacle'}
         problem: {type: string, description: Details of the obstacles unsupported and secret}
+        properties: {type: array, items: {$ref: '#/components/schemas/PromotedProperty'}, description: 'With `byProperty`, those that differ, if both sides can be read. `before` is the value in the target'}
     PromotionComparison:
       type: object
       required: [revision, properties, same, items, complete]
@@ -12746,6 +12809,8 @@ components:
         preview: {type: boolean, default: false, description: Whether only to return the drafts}
         enableFlags: {type: boolean, default: false, description: Whether flags that are disabled in the target may be enabled}
         includeSecrets: {type: boolean, default: false, description: 'Whether whole items also replace, add and remove secrets and the logins beside them'}
+        branch: {type: string, description: 'If this namespace follows Git: a new branch to push the change to, instead of a change set'}
+        files: {type: boolean, default: false, description: 'If this namespace follows Git: whether to return the changed files, instead of a change set'}
     PromotedProperty:
       type: object
       required: [name]
@@ -12772,6 +12837,7 @@ components:
         changeSet: {$ref: '#/components/schemas/ChangeSet'}
         drafts: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/PromotionDraft'}}
         rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}, description: Running clients that will reject a document; left out if none is known}
+        git: {$ref: '#/components/schemas/GitProposal'}
     EnvironmentSpecific:
       type: object
       required: [properties]

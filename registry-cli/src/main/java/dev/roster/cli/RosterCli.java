@@ -18,6 +18,7 @@ import dev.roster.cli.connection.ContextCommand;
 import dev.roster.cli.connection.LoginCommand;
 import dev.roster.cli.connection.LogoutCommand;
 import dev.roster.cli.flag.FlagCommand;
+import dev.roster.cli.git.GitCommand;
 import dev.roster.cli.key.KeyCommand;
 import dev.roster.cli.mcp.McpCommand;
 import dev.roster.cli.rollout.RolloutCommand;
@@ -66,6 +67,7 @@ public final class RosterCli {
         all.put("key", KeyCommand::new);
         all.put("change", ChangeCommand::new);
         all.put("rollout", RolloutCommand::new);
+        all.put("git", GitCommand::new);
         all.put("activity", ActivityCommand::new);
         // Unlike a constructor reference, a lambda loads its class only when it is called.
         all.put("run", () -> new RunCommand());

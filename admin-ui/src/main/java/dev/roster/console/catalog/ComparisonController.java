@@ -2,6 +2,8 @@ package dev.roster.console.catalog;
 
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.EnvironmentSpecificRequest;
+import dev.roster.api.config.GitProposal;
+import dev.roster.api.config.GitStatus;
 import dev.roster.api.config.PromotableProperty;
 import dev.roster.api.config.PromotedProperty;
 import dev.roster.api.config.PromotionDraft;
@@ -73,13 +75,14 @@ class ComparisonController {
     }
 
     /**
-     * Shows the preview, or creates the change set once it has a title.
+     * Shows the preview, or creates the change set or branch once it has a title.
      *
      * @param all whether to take all properties without an obstacle that the filter shows, on all its pages
      */
     @PostMapping("/promotion")
     String promote(@PathVariable String ns, @RequestParam String to, @RequestParam long revision,
             @RequestParam(defaultValue = "false") boolean all, @RequestParam(required = false) @Nullable String title,
+            @RequestParam(required = false) @Nullable String branch,
             @ModelAttribute(name = "shell", binding = false) Shell shell, Api api, Model model,
             HttpServletRequest request, HttpServletResponse response, RedirectAttributes redirect) {
         PromotionForm form = PromotionForm.of(ns, request);
@@ -94,7 +97,17 @@ class ComparisonController {
                     ? ComparisonPage.shown(sides.compare(api), form.here().value("show")).stream()
                             .filter(one -> one.obstacle() == null).map(PromotableProperty::name).toList()
                     : form.properties();
-            PromotionResult result = sides.promote(api, revision, properties, form.items(), title);
+            PromotionResult result = sides.promote(api, revision, properties, form.items(), title, branch);
+            GitProposal pushed = result.git();
+            if (pushed != null) {
+                if (pushed.neededSecrets().isEmpty()) {
+                    Flash.done(redirect, "promote.pushed", String.valueOf(branch), pushed.base());
+                } else {
+                    Flash.problem(redirect, "promote.pushed.secrets", String.valueOf(branch), pushed.base(),
+                            String.join("; ", pushed.neededSecrets()));
+                }
+                return "redirect:" + form.here();
+            }
             ChangeSet set = result.changeSet();
             if (set != null) {
                 Flash.done(redirect,
@@ -108,6 +121,8 @@ class ComparisonController {
             model.addAttribute("drafts", result.drafts().stream().map(DraftView::of).toList());
             model.addAttribute("rules",
                     api.ask(ApiCall.get("/namespaces/{namespace}/publish-rules", to), PublishRules.class));
+            model.addAttribute("git", api.find(ApiCall.get("/namespaces/{namespace}/git", to), GitStatus.class,
+                    "git-source-not-found").filter(git -> git.edits() == GitStatus.Edits.REFUSE).orElse(null));
             return "console/catalog/promotion";
         } catch (RefusedException e) {
             Forms.showRefusal(e, model, response);

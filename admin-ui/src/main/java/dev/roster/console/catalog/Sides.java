@@ -80,13 +80,14 @@ record Sides(Side left, Side right) {
      * Creates the change set, or previews it.
      *
      * @param title null for a preview
+     * @param branch a new branch to push instead, or null
      */
     PromotionResult promote(Api api, long revision, List<String> properties, List<String> items,
-            @Nullable String title) {
+            @Nullable String title, @Nullable String branch) {
         return api.ask(ApiCall.post(PROMOTIONS, right.namespace()).patient(Duration.ofMinutes(1))
                 .body(new PromotionRequest(left.namespace(), hasApplication() ? left.target().application() : null,
                         left.target().profiles(), right.target().profiles(), revision, properties, items, title, null,
-                        title == null)),
+                        title == null, null, null, branch, null)),
                 PromotionResult.class);
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.api.config;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param toVersion its version in the target, null if it is absent
  * @param obstacle why the caller cannot promote it, null if no obstacle is known
  * @param problem details of the obstacles {@code unsupported} and {@code secret}, otherwise null
+ * @param properties those that differ, with the target's value as {@code before}; null unless they were asked for and can be read
  */
 public record PromotableItem(String name, @Nullable Long fromVersion, @Nullable Long toVersion,
-        @Nullable PromotionObstacle obstacle, @Nullable String problem) {}
+        @Nullable PromotionObstacle obstacle, @Nullable String problem, @Nullable List<PromotedProperty> properties) {}

@@ -18,11 +18,22 @@ import org.jspecify.annotations.Nullable;
  * @param preview true to return the drafts and change nothing
  * @param enableFlags whether flags that are disabled in the target may be enabled
  * @param includeSecrets whether whole items also replace, add and remove secrets and the logins beside them
+ * @param branch for a target that follows Git: a new branch to push the change to, instead of a change set
+ * @param files for a target that follows Git: true to return the changed files, instead of a change set
  */
 public record PromotionRequest(@Nullable String from, @Nullable String application, @Nullable List<String> fromProfiles,
         @Nullable List<String> toProfiles, @Nullable Long revision, @Nullable List<String> properties,
         @Nullable List<String> items, @Nullable String title, @Nullable String description,
-        @Nullable Boolean preview, @Nullable Boolean enableFlags, @Nullable Boolean includeSecrets) {
+        @Nullable Boolean preview, @Nullable Boolean enableFlags, @Nullable Boolean includeSecrets,
+        @Nullable String branch, @Nullable Boolean files) {
+    /** Creates one for a change set. */
+    public PromotionRequest(@Nullable String from, @Nullable String application, @Nullable List<String> fromProfiles,
+            @Nullable List<String> toProfiles, @Nullable Long revision, @Nullable List<String> properties,
+            @Nullable List<String> items, @Nullable String title, @Nullable String description,
+            @Nullable Boolean preview, @Nullable Boolean enableFlags, @Nullable Boolean includeSecrets) {
+        this(from, application, fromProfiles, toProfiles, revision, properties, items, title, description, preview,
+                enableFlags, includeSecrets, null, null);
+    }
 
     /** Creates one without {@code includeSecrets}. */
     public PromotionRequest(@Nullable String from, @Nullable String application, @Nullable List<String> fromProfiles,

@@ -7,16 +7,17 @@ import org.jspecify.annotations.Nullable;
  * The result of a promotion or its preview. All secrets are masked.
  *
  * @param revision the store revision that was read; a promotion after a preview names it
- * @param changeSet the change set that was created, null for a preview
+ * @param changeSet the change set that was created, null for a preview and for Git
  * @param drafts the changes to the target's items, by name
  * @param rejections the running clients that will reject a document; null if none is known
+ * @param git the branch or files that were asked for, else null
  */
 public record PromotionResult(long revision, @Nullable ChangeSet changeSet, List<PromotionDraft> drafts,
-        @Nullable List<ClientRejection> rejections) {
+        @Nullable List<ClientRejection> rejections, @Nullable GitProposal git) {
 
-    /** Creates one without {@code rejections}. */
+    /** Creates one without {@code rejections} and {@code git}. */
     public PromotionResult(long revision, @Nullable ChangeSet changeSet, List<PromotionDraft> drafts) {
-        this(revision, changeSet, drafts, null);
+        this(revision, changeSet, drafts, null, null);
     }
 
     public PromotionResult {

@@ -7,6 +7,8 @@ import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.EffectiveConfig;
+import dev.roster.api.config.GitFile;
+import dev.roster.api.config.GitProposal;
 import dev.roster.api.config.PromotableItem;
 import dev.roster.api.config.PromotableProperty;
 import dev.roster.api.config.PromotedProperty;
@@ -21,6 +23,7 @@ import dev.roster.cli.command.Result;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.ApiCommand;
 import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.git.Checkout;
 import dev.roster.cli.publish.ChangeSets;
 import dev.roster.cli.publish.TextDiff;
 import dev.roster.client.ApiCall;
@@ -29,6 +32,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +50,7 @@ import picocli.CommandLine.ParentCommand;
 import tools.jackson.databind.JsonNode;
 
 /** Lists what differs in another environment, and promotes selected differences as one change set. */
-@Command(name = "promote", description = "Creates a change set from properties or items of another namespace. Without --property and --item, lists the differences.", footer = "%nExample: bin/roster config promote orders --from=staging --namespace=production --property=pool.size --preview")
+@Command(name = "promote", description = "Copies properties or items of another namespace into a change set, or into a branch or checkout of Git. Without --property and --item, lists the differences.", footer = "%nExample: bin/roster config promote orders --from=staging --namespace=production --property=pool.size --preview")
 final class ConfigPromoteCommand extends ApiCommand {
     private static final Set<ConfigFormat> WITH_PROPERTIES = Set.of(ConfigFormat.YAML, ConfigFormat.JSON,
             ConfigFormat.PROPERTIES);
@@ -82,8 +86,14 @@ final class ConfigPromoteCommand extends ApiCommand {
     @Option(names = "--revision", paramLabel = "NUMBER", description = "Fail if either side changed after the list or preview that printed this revision.")
     private @Nullable Long revision;
 
-    @Option(names = "--title", paramLabel = "TEXT", description = "Title of the change set.")
+    @Option(names = "--title", paramLabel = "TEXT", description = "Title of the change set or commit.")
     private @Nullable String title;
+
+    @Option(names = "--branch", paramLabel = "NAME", description = "If the target follows Git: push the change as this new branch, for a pull request.")
+    private @Nullable String branch;
+
+    @Option(names = "--to-folder", paramLabel = "FOLDER", description = "If the target follows Git: write the changed files into this checkout.")
+    private @Nullable Path folder;
 
     @Override
     protected Result run(NamespaceApi api) throws IOException, Refused {
@@ -91,25 +101,31 @@ final class ConfigPromoteCommand extends ApiCommand {
             PromotionComparison comparison = compare();
             return Result.of(comparison, describe(comparison));
         }
-        PromotionResult planned = plan(api);
+        Checkout checkout = folder == null ? null : Checkout.of(folder);
+        boolean toGit = !preview && (branch != null || checkout != null);
+        PromotionResult planned = plan(api, !toGit);
         if (planned.drafts().isEmpty()) {
             return Result.of(planned, "Nothing to promote to " + api.namespace() + ".");
         }
-        if (preview) {
+        GitProposal git = planned.git();
+        if (git != null && checkout != null) {
+            checkout.write(git.files());
+        }
+        if (preview || toGit) {
             return Result.of(planned, describe(planned, false));
         }
         Optional<ChangeSet> earlier = findEarlier(api, planned);
         PromotionResult result = earlier.isPresent()
-                ? new PromotionResult(planned.revision(), earlier.get(), planned.drafts(), planned.rejections())
+                ? new PromotionResult(planned.revision(), earlier.get(), planned.drafts(), planned.rejections(), null)
                 : promote(planned.revision(), false);
         return Result.of(result, describe(result, earlier.isPresent()));
     }
 
-    /** Previews what is left of the selection. The server rejects each part that has nothing to promote. */
-    private PromotionResult plan(NamespaceApi api) throws IOException, Refused {
+    /** Previews or promotes what is left of the selection. The server rejects each part that has nothing to promote. */
+    private PromotionResult plan(NamespaceApi api, boolean isPreview) throws IOException, Refused {
         while (!properties.isEmpty() || !items.isEmpty()) {
             try {
-                return promote(revision, true);
+                return promote(revision, isPreview);
             } catch (Refused e) {
                 Problem problem = e.problem().orElseThrow(() -> e);
                 if (!items.removeIf(item -> isItemDone(api, problem, item))
@@ -219,7 +235,8 @@ final class ConfigPromoteCommand extends ApiCommand {
     private PromotionResult promote(@Nullable Long seen, boolean isPreview)
             throws IOException, Refused {
         PromotionRequest request = new PromotionRequest(from, application, list(fromProfiles), list(toProfiles), seen,
-                properties, items, title, null, isPreview, null, includeSecrets ? true : null);
+                properties, items, title, null, isPreview, null, includeSecrets ? true : null, branch,
+                folder == null ? null : true);
         try (InputStream body = config.server.call("POST", config.path() + "/config-promotions",
                 Json.MAPPER.writeValueAsString(request))) {
             return Json.MAPPER.readValue(body, PromotionResult.class);
@@ -276,6 +293,14 @@ final class ConfigPromoteCommand extends ApiCommand {
                 lines.add("  no property changes; the new text is:");
                 draft.after().lines().forEach(line -> lines.add("    " + line.replaceAll("[\\p{Cc}&&[^\\t]]", "?")));
             }
+        }
+        GitProposal git = result.git();
+        if (git != null) {
+            git.neededSecrets().forEach(one -> lines.add("The target still needs a secret. " + Table.cell(one)));
+            lines.add((git.commit() == null ? "Wrote " : "The branch " + branch + " changes ")
+                    + git.files().stream().map(GitFile::path).collect(Collectors.joining(", "))
+                    + ". Nothing is published until a pull request brings that into " + git.base() + ".");
+            return String.join("\n", lines);
         }
         ChangeSet set = result.changeSet();
         lines.add(set == null

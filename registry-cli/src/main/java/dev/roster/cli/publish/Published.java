@@ -20,7 +20,11 @@ public record Published(List<Version> versions, @Nullable Long changeSet) {
     /** The version of an item that has the wanted text. */
     public record Version(String item, long version, Status status) {
         public static Version of(String item, ConfigVersion made) {
-            return new Version(item, made.version(), switch (made.action()) {
+            return of(item, made.version(), made.action());
+        }
+
+        public static Version of(String item, long version, ConfigVersion.Action action) {
+            return new Version(item, version, switch (action) {
                 case STAGED -> Status.STAGED;
                 case DELETED -> Status.DELETED;
                 default -> Status.PUBLISHED;

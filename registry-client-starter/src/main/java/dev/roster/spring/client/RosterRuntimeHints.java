@@ -79,6 +79,10 @@ import dev.roster.api.config.ForecastGroup;
 import dev.roster.api.config.ForecastRequest;
 import dev.roster.api.config.GitCommit;
 import dev.roster.api.config.GitFailure;
+import dev.roster.api.config.GitFile;
+import dev.roster.api.config.GitItemVersion;
+import dev.roster.api.config.GitOutcome;
+import dev.roster.api.config.GitProposal;
 import dev.roster.api.config.GitRemark;
 import dev.roster.api.config.GitRollout;
 import dev.roster.api.config.GitSourceRequest;
@@ -379,7 +383,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ServiceSummary.class,
             InstanceReport.class, InstanceReportRequest.class,
             RequestReportRequest.class, RequestReportResult.class, Rollout.class, RolloutList.class, RolloutStep.class,
-            GitRollout.class, RolloutSettings.class, RolloutSettingsRequest.class,
+            GitRollout.class, GitOutcome.class, GitItemVersion.class, GitProposal.class, GitFile.class,
+            RolloutSettings.class, RolloutSettingsRequest.class,
             CallReportRequest.class, ServiceCalls.class, CanaryStatus.class, CanaryActionRequest.class,
             StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,
             Account.class, Block.class, BlockRequest.class, ConsoleSessionInfo.class, SamePersonRule.class,

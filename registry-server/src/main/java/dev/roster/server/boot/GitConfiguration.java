@@ -2,11 +2,13 @@ package dev.roster.server.boot;
 
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.Upstream;
+import dev.roster.server.config.git.CommitOutcomes;
 import dev.roster.server.config.git.GitAccess;
 import dev.roster.server.config.git.GitEdits;
 import dev.roster.server.config.git.GitFetcher;
 import dev.roster.server.config.git.GitMetrics;
 import dev.roster.server.config.git.GitPoller;
+import dev.roster.server.config.git.GitProposals;
 import dev.roster.server.config.git.GitSources;
 import dev.roster.server.config.git.GitWebhooks;
 import dev.roster.server.config.git.Repositories;
@@ -36,7 +38,8 @@ import org.springframework.context.annotation.Import;
 /** Namespaces that follow a Git repository. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(GitProperties.class)
-@Import({GitMetrics.class, GitSources.class, GitWebhooks.class, RevisionCache.class})
+@Import({GitMetrics.class, GitSources.class, GitWebhooks.class, RevisionCache.class, CommitOutcomes.class,
+        GitProposals.class})
 class GitConfiguration {
     /** Less than the console's request timeout. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);

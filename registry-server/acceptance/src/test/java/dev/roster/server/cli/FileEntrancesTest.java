@@ -210,21 +210,6 @@ class FileEntrancesTest extends CommandTest {
     }
 
     @Test
-    void aPromotionCreatesNoChangeSetThatGitWouldReject() {
-        admin().in(namespace + "-stage").publish("orders", "yaml", "a: 2\n");
-        try (GitHost host = new GitHost()) {
-            host.commit(Map.of("orders.yml", "a: 1\n"));
-            follow(host, namespace, "");
-            String promote = "config promote --item=orders --from=" + namespace + "-stage";
-
-            assertThat(roster(0, promote + " --preview")).contains("Preview only");
-            assertThat(roster(1, promote)).contains("change the files in the branch");
-        } finally {
-            admin().call("DELETE", "/git", "");
-        }
-    }
-
-    @Test
     void anEditKeepsTheEncodingOfPropertiesInGit() {
         try (GitHost host = new GitHost()) {
             host.commit(Map.of("orders.properties", GitHost.LATIN_1 + "a=café\nb=1\n"));

@@ -3,6 +3,7 @@ package dev.roster.server.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.server.fixture.git.GitHost;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,28 @@ class PromotionPagesTest extends ChangesTest {
         assertThat(shown("h1")).isEqualTo("Copy orders from " + namespace + " #1");
         assertThat(audited("config.promote", target)).contains("promoted from " + namespace + ": pool");
         assertThat(audited("config.promote", namespace)).contains("\"from\":\"" + namespace + "\"");
+    }
+
+    @Test
+    void pushesABranchIfTheTargetFollowsGit() {
+        String source = namespace;
+        namespace = target + "-git";
+        try (GitHost host = new GitHost()) {
+            String head = host.commit(Map.of("orders.yml", "pool: 10\n"));
+            call("PUT", "/git", "{\"url\":\"" + host.httpUrl() + "\",\"pollInterval\":\"P1D\"}");
+            change("POST", "/git/fetch", 0, "");
+            namespace = source;
+            open("/compare?application=orders&to=" + target + "-git");
+            push("Preview copy", Map.of("property", "pool"));
+            push("Push branch", Map.of("branch", "larger-pool"));
+
+            assertThat(shown(".notice")).contains("Pushed the branch larger-pool. Open a pull request into main.");
+            assertThat(host.head()).isEqualTo(head);
+            assertThat(host.read("larger-pool", "orders.yml")).isEqualTo("pool: 20\n");
+        } finally {
+            namespace = target + "-git";
+            change("DELETE", "/git", 0, "");
+        }
     }
 
     @Test

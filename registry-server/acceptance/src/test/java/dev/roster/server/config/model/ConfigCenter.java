@@ -10,6 +10,7 @@ import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.SealedVersions;
 import dev.roster.server.config.SecretForm;
+import dev.roster.server.config.Upstream;
 import dev.roster.server.config.apollo.ApolloNamespaces;
 import dev.roster.server.config.apollo.ApolloReleases;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
@@ -135,7 +136,8 @@ final class ConfigCenter implements AutoCloseable {
     final ChangeSets sets = new ChangeSets(store, local.clock, vault);
     final ChangeSetReviews reviews = new ChangeSetReviews(store, local.clock);
     final Emergencies emergencies = new Emergencies(store, local.clock);
-    final Promotions promotions = new Promotions(store, new EffectiveConfigs(store, secrets), sets, vault);
+    final Promotions promotions = new Promotions(store, new EffectiveConfigs(store, secrets), sets, vault,
+            Upstream.NONE, null, local.clock);
     final ConfigReleases releases;
     final ChangeSetPublisher publisher;
     final ScheduledPublications schedule;

@@ -1,9 +1,11 @@
 package dev.roster.server.api.config;
 
+import dev.roster.api.config.GitOutcome;
 import dev.roster.api.config.GitSourceRequest;
 import dev.roster.api.config.GitStatus;
 import dev.roster.server.api.wire.GitRecords;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.git.CommitOutcomes;
 import dev.roster.server.config.git.GitCredentials;
 import dev.roster.server.config.git.GitFetcher;
 import dev.roster.server.config.git.GitSource.Settings;
@@ -52,9 +54,12 @@ final class GitController {
     private final GitSources sources;
     private final GitFetcher fetcher;
     private final GitWebhooks webhooks;
+    private final CommitOutcomes outcomes;
     private final ReadFence fence;
 
-    GitController(GitSources sources, GitFetcher fetcher, GitWebhooks webhooks, ReadFence fence) {
+    GitController(GitSources sources, GitFetcher fetcher, GitWebhooks webhooks, CommitOutcomes outcomes,
+            ReadFence fence) {
+        this.outcomes = outcomes;
         this.sources = sources;
         this.fetcher = fetcher;
         this.webhooks = webhooks;
@@ -102,6 +107,15 @@ final class GitController {
         NamespaceName where = new NamespaceName(namespace);
         fetcher.fetch(caller, where, confirm);
         return answer(fence.current(), caller, where);
+    }
+
+    @PostMapping("/commits/{commit}/fetch")
+    @RequiresRole(Role.READER)
+    @Audited(FETCH)
+    @Heavy
+    ResponseEntity<GitOutcome> fetchCommit(Caller caller, @PathVariable String namespace, @PathVariable String commit) {
+        GitOutcome outcome = GitRecords.outcome(outcomes.fetch(caller, new NamespaceName(namespace), commit));
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(fence.current())).body(outcome);
     }
 
     @PostMapping(path = "/webhook", consumes = {MediaType.APPLICATION_JSON_VALUE,

@@ -64,17 +64,18 @@ final class PromotionController {
     ResponseEntity<PromotionComparison> compare(Caller caller, @PathVariable String namespace,
             @RequestParam String from, @RequestParam(required = false) @Nullable String application,
             @RequestParam(defaultValue = "") String fromProfiles,
-            @RequestParam(required = false) @Nullable String toProfiles, ReadOptions options) {
+            @RequestParam(required = false) @Nullable String toProfiles,
+            @RequestParam(defaultValue = "false") boolean byProperty, ReadOptions options) {
         Route route = route(from, namespace, application, EffectiveController.profiles(fromProfiles),
                 toProfiles == null ? null : EffectiveController.profiles(toProfiles));
         fence.await(options.linearizable(), options.minRevision());
-        Differences found = promotions.compare(caller, route);
+        Differences found = promotions.compare(caller, route, byProperty);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(found.revision()))
                 .body(PromotionRecords.comparison(found));
     }
 
     @PostMapping(path = "/config-promotions", consumes = MediaType.APPLICATION_JSON_VALUE)
-    @RequiresRole(Role.EDITOR)
+    @RequiresRole(Role.READER)
     @Heavy
     @Audited("config.promote")
     ResponseEntity<PromotionResult> promote(Caller caller, @PathVariable String namespace,
@@ -94,9 +95,16 @@ final class PromotionController {
         String title = "Promote " + subject + " from " + route.from();
         About about = new About(Objects.requireNonNullElse(request.title(),
                 title.substring(0, Math.min(title.length(), About.MAX_TITLE))), request.description());
-        Promoted promoted = isPreview
-                ? promotions.preview(caller, route, selection)
-                : promotions.promote(caller, route, selection, about);
+        Promoted promoted;
+        if (isPreview) {
+            promoted = promotions.preview(caller, route, selection);
+        } else if (request.branch() != null || Boolean.TRUE.equals(request.files())) {
+            AuditContext.rename(request.branch() == null ? "config.preview-promotion" : "config.push-branch");
+            AuditContext.addToTarget("branch", request.branch());
+            promoted = promotions.propose(caller, route, selection, request.branch(), about.title());
+        } else {
+            promoted = promotions.promote(caller, route, selection, about);
+        }
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(fence.current()))
                 .body(PromotionRecords.result(promoted, previews.rejections(caller, promoted.drafts().stream()
                         .flatMap(draft -> Stream.ofNullable(draft.after())

@@ -11,6 +11,7 @@ import dev.roster.api.config.PromotionResult;
 import dev.roster.api.config.PropertyMark;
 import dev.roster.api.config.PropertyOrigin;
 import dev.roster.server.api.wire.ChangeSetRecords;
+import dev.roster.server.api.wire.GitRecords;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.changeset.ChangeSet;
@@ -29,14 +30,16 @@ final class PromotionRecords {
         return new PromotionComparison(found.revision(),
                 found.properties().stream().map(PromotionRecords::property).toList(), found.same(),
                 found.items().stream().map(item -> new PromotableItem(item.name().value(), item.fromVersion(),
-                        item.toVersion(), obstacle(item.obstacle()), item.problem())).toList(),
+                        item.toVersion(), obstacle(item.obstacle()), item.problem(),
+                        item.properties() == null ? null : changes(item.properties()))).toList(),
                 found.complete());
     }
 
     static PromotionResult result(Promoted promoted, List<ClientRejection> rejections) {
         ChangeSet set = promoted.changeSet();
         return new PromotionResult(promoted.revision(), set == null ? null : ChangeSetRecords.set(set),
-                promoted.drafts().stream().map(PromotionRecords::draft).toList(), Previews.orNull(rejections));
+                promoted.drafts().stream().map(PromotionRecords::draft).toList(), Previews.orNull(rejections),
+                promoted.git() == null ? null : GitRecords.proposal(promoted.git()));
     }
 
     private static PromotableProperty property(Differences.Property property) {
@@ -49,9 +52,12 @@ final class PromotionRecords {
 
     private static PromotionDraft draft(Promoted.Draft draft) {
         return new PromotionDraft(draft.item().value(), draft.baseVersion(), draft.before(), draft.after(),
-                draft.changes().stream().map(change -> new PromotedProperty(change.name(), change.before(),
-                        change.after(), obstacle(change.kept()))).toList(),
-                draft.complete());
+                changes(draft.changes()), draft.complete());
+    }
+
+    private static List<PromotedProperty> changes(List<Promoted.Change> changes) {
+        return changes.stream().map(change -> new PromotedProperty(change.name(), change.before(), change.after(),
+                obstacle(change.kept()))).toList();
     }
 
     private static @Nullable PropertyOrigin origin(@Nullable Origin origin) {

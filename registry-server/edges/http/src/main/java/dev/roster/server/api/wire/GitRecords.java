@@ -1,8 +1,13 @@
 package dev.roster.server.api.wire;
 
+import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.GitCommit;
 import dev.roster.api.config.GitFailure;
+import dev.roster.api.config.GitFile;
+import dev.roster.api.config.GitItemVersion;
+import dev.roster.api.config.GitOutcome;
 import dev.roster.api.config.GitOverride;
+import dev.roster.api.config.GitProposal;
 import dev.roster.api.config.GitRemark;
 import dev.roster.api.config.GitRollout;
 import dev.roster.api.config.GitSourceRequest;
@@ -10,11 +15,13 @@ import dev.roster.api.config.GitStatus;
 import dev.roster.server.api.wire.GitRecords;
 import dev.roster.server.config.git.AppliedCommit;
 import dev.roster.server.config.git.Commit;
+import dev.roster.server.config.git.CommitOutcomes;
 import dev.roster.server.config.git.Fetch;
 import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.FileFilter;
 import dev.roster.server.config.git.FileWarning;
 import dev.roster.server.config.git.GitLocation;
+import dev.roster.server.config.git.GitProposals;
 import dev.roster.server.config.git.GitSource;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.GitSource.Settings;
@@ -92,6 +99,21 @@ public final class GitRecords {
         Commit commit = failure.commit();
         return new GitFailure(GitFailure.Cause.valueOf(failure.cause().name()), commit == null ? null : commit(commit),
                 failure.reason(), remarks(failure.faults()));
+    }
+
+    public static GitOutcome outcome(CommitOutcomes.CommitOutcome outcome) {
+        return new GitOutcome(outcome.inBranch(), outcome.failure() == null ? null : failure(outcome.failure()),
+                outcome.undone(),
+                outcome.versions().entrySet().stream().map(one -> new GitItemVersion(one.getKey().value(),
+                        one.getValue().version(), ConfigVersion.Action.valueOf(one.getValue().action().name())))
+                        .toList());
+    }
+
+    public static GitProposal proposal(GitProposals.Proposal proposal) {
+        return new GitProposal(proposal.location().url(), proposal.location().branch(),
+                proposal.commit() == null ? null : commit(proposal.commit()),
+                proposal.files().stream().map(one -> new GitFile(one.path(), one.replaces(), one.content())).toList(),
+                proposal.neededSecrets());
     }
 
     private static GitCommit commit(Commit commit) {

@@ -55,7 +55,8 @@ public record Differences(long revision, List<Property> properties, int same, Li
      * @param fromVersion null if the source does not have it, so that promoting deletes it
      * @param toVersion null if the target does not have it
      * @param problem details of {@link Obstacle#UNSUPPORTED} and {@link Obstacle#SECRET}
+     * @param properties those that differ; null unless they were asked for and can be read
      */
     public record Item(ItemName name, @Nullable Long fromVersion, @Nullable Long toVersion, @Nullable Obstacle obstacle,
-            @Nullable String problem) {}
+            @Nullable String problem, @Nullable List<Promoted.Change> properties) {}
 }

@@ -13,11 +13,13 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import dev.roster.server.config.promotion.Promoted.Change;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +71,30 @@ final class ItemPromotion {
             return new Result.Blocked(Obstacle.UNSUPPORTED, e.reason() == PropertyEditException.Reason.UNREADABLE
                     ? "Its properties cannot be read, so those that must stay cannot be found; edit the text"
                     : e.getMessage());
+        }
+    }
+
+    /** Returns the properties that differ, by name; null if a side has none that can be read. */
+    @Nullable
+    List<Change> differences() {
+        if (Stream.of(source, target).anyMatch(one -> one != null && !PropertyEdits.supports(one.entry().format()))) {
+            return null;
+        }
+        try {
+            SettingsText ours = Workspace.settings(source);
+            SettingsText theirs = Workspace.settings(target);
+            return ours.differences(theirs).stream()
+                    .filter(slot -> !space.secrets.same(ours.get(slot), theirs.get(slot)))
+                    .sorted(Comparator.comparing(Slot::identity)).map(slot -> {
+                        Setting our = ours.get(slot);
+                        Setting their = theirs.get(slot);
+                        Obstacle secret = ours.hasSecret(slot) || theirs.hasSecret(slot) ? Obstacle.SECRET : null;
+                        return new Change(ours.nameOf(slot, theirs), their == null ? null : their.text(),
+                                our == null ? null : our.text(),
+                                marks.covering(our, their).isEmpty() ? secret : Obstacle.ENVIRONMENT_SPECIFIC);
+                    }).toList();
+        } catch (PropertyEditException e) {
+            return null;
         }
     }
 

@@ -3,6 +3,8 @@ package dev.roster.server.config.promotion;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.git.GitProposals;
+import dev.roster.server.config.git.GitProposals.Proposal;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +13,12 @@ import org.jspecify.annotations.Nullable;
  * The result of a promotion or its preview. All secrets are masked.
  *
  * @param revision the store revision that was read
- * @param changeSet null for a preview
+ * @param changeSet null for a preview and for Git
  * @param drafts by item name
+ * @param git the files for a pull request, if they were asked for
  */
-public record Promoted(long revision, @Nullable ChangeSet changeSet, List<Draft> drafts) {
+public record Promoted(long revision, @Nullable ChangeSet changeSet, List<Draft> drafts,
+        GitProposals.@Nullable Proposal git) {
 
     public Promoted {
         drafts = List.copyOf(drafts);

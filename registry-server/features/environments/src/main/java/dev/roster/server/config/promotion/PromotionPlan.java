@@ -11,6 +11,7 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.edit.SettingsText;
@@ -22,9 +23,9 @@ import dev.roster.server.config.promotion.ItemPromotion.Result;
 import dev.roster.server.config.promotion.Promoted.Change;
 import dev.roster.server.config.secret.DocumentSecrets;
 import dev.roster.server.config.secret.SecretText;
-import dev.roster.server.security.Role;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -116,7 +117,7 @@ final class PromotionPlan {
 
     private RuntimeException rejection(String field, String name, Obstacle obstacle, List<ItemName> items,
             @Nullable String problem) {
-        items.forEach(item -> space.caller.require(Role.EDITOR, route.target(item).place()));
+        items.forEach(item -> space.caller.require(space.role, route.target(item).place()));
         return new InvalidArgumentException(field, name, switch (obstacle) {
             case ENVIRONMENT_SPECIFIC ->
                 "a difference that is not marked as environment-specific: remove the mark first";
@@ -191,7 +192,7 @@ final class PromotionPlan {
         characters = 0;
         space.drafts().forEach((item, draft) -> {
             ItemKey key = route.target(item);
-            space.caller.require(Role.EDITOR, key.place());
+            space.caller.require(space.role, key.place());
             Long base = space.stored(key).map(release -> release.entry().version()).orElse(null);
             if (draft.isEmpty()) {
                 changes.add(new ItemChange.Delete(key, base, comment));
@@ -223,6 +224,15 @@ final class PromotionPlan {
         return kept.keySet().stream().flatMap(item -> ItemNotes
                 .complete(view, route.target(item), ItemNotes.read(view, route.source(item)).lookupLabels()).stream())
                 .toList();
+    }
+
+    /** Returns the drafts as versions, with the source's secrets still encrypted. */
+    List<Release> versions() {
+        return space.drafts().entrySet().stream().map(draft -> draft.getValue().orElseGet(() -> {
+            Release last = space.stored(route.target(draft.getKey())).orElseThrow();
+            return new Release(last.item(), new ReleaseEntry(0, ReleaseEntry.Action.DELETED, last.entry().format(), "",
+                    null, null, Instant.EPOCH, "", 0), "");
+        })).toList();
     }
 
     /** Returns how many of the source's secrets the {@link #changes} contain. */

@@ -1,17 +1,22 @@
 package dev.roster.server.config.promotion;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.ConfigException.FollowsGitException;
 import dev.roster.server.config.ConfigException.StaleComparisonException;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.CopyGuard;
+import dev.roster.server.config.GitMark;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.Upstream;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.effective.EffectiveConfigs;
-import dev.roster.server.config.git.GitSource;
+import dev.roster.server.config.git.GitProposals;
+import dev.roster.server.config.git.GitProposals.Proposal;
 import dev.roster.server.config.promotion.Differences.Item;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import dev.roster.server.config.promotion.Differences.Property;
@@ -25,6 +30,8 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +41,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares two environments and turns selected differences into one change set in the target. Publishes nothing.
- * Thread-safe; promoting blocks on the store.
+ * Compares two environments and turns selected differences into one change set in the target, or into the files
+ * of a pull request. Publishes nothing. Thread-safe; promoting blocks on the store.
  */
 public final class Promotions {
     /** Maximum items compared on each side. */
@@ -47,8 +54,15 @@ public final class Promotions {
     private final EffectiveConfigs configs;
     private final ChangeSets changeSets;
     private final SecretVault vault;
+    private final Upstream upstream;
+    private final GitProposals proposals;
+    private final InstantSource clock;
 
-    public Promotions(Store store, EffectiveConfigs configs, ChangeSets changeSets, SecretVault vault) {
+    public Promotions(Store store, EffectiveConfigs configs, ChangeSets changeSets, SecretVault vault,
+            Upstream upstream, GitProposals proposals, InstantSource clock) {
+        this.upstream = upstream;
+        this.proposals = proposals;
+        this.clock = clock;
         this.store = store;
         this.configs = configs;
         this.changeSets = changeSets;
@@ -57,8 +71,13 @@ public final class Promotions {
 
     /** Returns what differs, from the local replica. Items that the caller may not read on both sides are left out. */
     public Differences compare(Caller caller, Route route) {
+        return compare(caller, route, false);
+    }
+
+    /** Like {@link #compare(Caller, Route)}; with {@code byProperty}, each item also lists its properties that differ. */
+    public Differences compare(Caller caller, Route route, boolean byProperty) {
         requireReadable(caller, route);
-        Workspace space = new Workspace(caller, route, store.view(), vault, configs);
+        Workspace space = new Workspace(caller, route, store.view(), vault, configs, Role.EDITOR);
         List<Property> properties = List.of();
         int same = 0;
         boolean complete = true;
@@ -70,7 +89,8 @@ public final class Promotions {
             complete = promotion.isComplete() && properties.size() <= EffectiveConfigs.MAX_PROPERTIES;
         }
         List<ItemName> names = itemNames(space);
-        List<Item> items = names.stream().limit(MAX_COMPARED_ITEMS).flatMap(name -> difference(space, name).stream())
+        List<Item> items = names.stream().limit(MAX_COMPARED_ITEMS)
+                .flatMap(name -> difference(space, name, byProperty).stream())
                 .limit(MAX_ITEMS + 1).toList();
         return new Differences(space.view.revision().value(),
                 properties.stream().limit(EffectiveConfigs.MAX_PROPERTIES).toList(), same,
@@ -80,11 +100,48 @@ public final class Promotions {
 
     /** Returns what {@link #promote} would draft, and rejects what it would reject. Changes nothing. */
     public Promoted preview(Caller caller, Route route, Selection selection) {
-        Workspace space = open(caller, route, selection);
+        boolean asFiles = GitProposals.areRequired(store.view(), route.to());
+        Workspace space = open(caller, route, selection, asFiles ? Role.READER : Role.EDITOR);
         PromotionPlan plan = new PromotionPlan(space, selection);
-        List<ItemChange> changes = plan.changes(comment(route));
-        plan.showAsStored(changes, changeSets.preview(space.view, caller, route.to(), changes));
-        return new Promoted(space.view.revision().value(), null, plan.drafts());
+        if (!asFiles) {
+            List<ItemChange> changes = plan.changes(comment(route));
+            plan.showAsStored(changes, changeSets.preview(space.view, caller, route.to(), changes));
+        }
+        return new Promoted(space.view.revision().value(), null, plan.drafts(), null);
+    }
+
+    /**
+     * Returns the files for a pull request to the repository that the target follows. A reader may ask for them.
+     *
+     * @param branch a new branch to push them to, which needs an editor; null for none
+     */
+    public Promoted propose(Caller caller, Route route, Selection selection, @Nullable String branch, String title) {
+        Role role = branch == null ? Role.READER : Role.EDITOR;
+        caller.requireSomewhere(role, route.to(), Kind.ITEMS);
+        proposals.catchUp(route.to());
+        Workspace space = open(caller, route, selection, role);
+        PromotionPlan plan = new PromotionPlan(space, selection);
+        List<Promoted.Draft> drafts = plan.drafts();
+        List<String> needed = new ArrayList<>();
+        for (Promoted.Draft draft : drafts) {
+            caller.require(role, route.target(draft.item()).place());
+            audit(route, draft);
+            for (Promoted.Change change : draft.changes()) {
+                String before = change.before();
+                String after = change.after();
+                if (before == null && change.kept() == Obstacle.SECRET) {
+                    needed.add(draft.item() + ": " + change.name() + " is left out");
+                } else if (before != null && after != null && CopyGuard.hasSecrets(before)
+                        && !CopyGuard.hasSecrets(after)) {
+                    throw GitProposals.secretIn(route.target(draft.item()),
+                            "would lose its reference in " + change.name());
+                }
+            }
+        }
+        Proposal files = proposals.propose(space.view, plan.versions(), branch, caller.name(), title, clock.instant());
+        needed.addAll(files.neededSecrets());
+        return new Promoted(space.view.revision().value(), null, drafts,
+                new Proposal(files.location(), files.commit(), files.files(), needed));
     }
 
     /**
@@ -99,11 +156,19 @@ public final class Promotions {
         if (selection.revision() == null) {
             throw new InvalidArgumentException("revision", null, "the revision of the comparison or preview you saw");
         }
-        Workspace space = open(caller, route, selection);
-        GitSource.requireEdits(space.view, route.to());
+        caller.requireSomewhere(Role.READER, route.to(), Kind.ITEMS);
+        if (GitProposals.areRequired(store.view(), route.to())) {
+            throw new FollowsGitException(route.to(),
+                    "open a pull request. Push a new branch with branch (--branch=NAME),"
+                            + " or get the files for a checkout with files (--to-folder=FOLDER)");
+        }
+        Workspace space = open(caller, route, selection, Role.EDITOR);
         PromotionPlan plan = new PromotionPlan(space, selection);
         List<ItemChange> changes = plan.changes(comment(route));
         plan.showAsStored(changes, changeSets.preview(space.view, caller, route.to(), changes));
+        if (space.view.find(GitMark.of(route.to())).isPresent()) {
+            upstream.check(space.view, plan.versions(), true);
+        }
         List<Promoted.Draft> drafts = plan.drafts();
         if (plan.movedSecrets() > 0) {
             AuditContext.note("secrets copied from " + route.from(), "none", Integer.toString(plan.movedSecrets()));
@@ -111,7 +176,7 @@ public final class Promotions {
         drafts.forEach(draft -> audit(route, draft));
         ChangeSet set = changeSets.create(caller, route.to(), about, changes,
                 NamespaceRules.read(space.view, route.to()).reviewRequired(), plan::lookupLabels);
-        return new Promoted(space.view.revision().value(), set, drafts);
+        return new Promoted(space.view.revision().value(), set, drafts, null);
     }
 
     private static String comment(Route route) {
@@ -129,17 +194,17 @@ public final class Promotions {
                         + (names.size() > 5 ? " and more" : ""));
     }
 
-    private Workspace open(Caller caller, Route route, Selection selection) {
-        caller.requireSomewhere(Role.EDITOR, route.to(), Kind.ITEMS);
+    private Workspace open(Caller caller, Route route, Selection selection, Role role) {
+        caller.requireSomewhere(role, route.to(), Kind.ITEMS);
         requireReadable(caller, route);
         Set<ItemKey> involved = new LinkedHashSet<>(
                 selection.properties().isEmpty() ? List.of() : route.applicationItems());
         for (ItemName item : selection.items()) {
             caller.require(Role.READER, route.source(item).place());
-            caller.require(Role.EDITOR, route.target(item).place());
+            caller.require(role, route.target(item).place());
             involved.addAll(List.of(route.source(item), route.target(item)));
         }
-        Workspace space = new Workspace(caller, route, Outcome.await(store.linearizableView()), vault, configs);
+        Workspace space = new Workspace(caller, route, Outcome.await(store.linearizableView()), vault, configs, role);
         Long seen = selection.revision();
         if (seen != null) {
             Set<ItemKey> marked = new LinkedHashSet<>(involved);
@@ -192,7 +257,7 @@ public final class Promotions {
                 .map(ItemKey::name).distinct().sorted().toList();
     }
 
-    private static Optional<Item> difference(Workspace space, ItemName name) {
+    private static Optional<Item> difference(Workspace space, ItemName name, boolean byProperty) {
         ReleaseEntry from = current(space, space.route.source(name));
         ReleaseEntry to = current(space, space.route.target(name));
         if (from == null
@@ -213,7 +278,8 @@ public final class Promotions {
         Result.Blocked blocked = result instanceof Result.Blocked found ? found : null;
         return Optional.of(new Item(name, from == null ? null : from.version(), to == null ? null : to.version(),
                 blocked != null ? blocked.obstacle() : space.mayEdit(name) ? null : Obstacle.READ_ONLY,
-                blocked == null ? null : blocked.problem()));
+                blocked == null ? null : blocked.problem(),
+                byProperty && result != null ? new ItemPromotion(space, name, false).differences() : null));
     }
 
     private static @Nullable ReleaseEntry current(Workspace space, ItemKey item) {

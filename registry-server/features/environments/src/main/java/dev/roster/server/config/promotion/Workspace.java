@@ -42,11 +42,14 @@ final class Workspace {
     final SecretTransfer secrets;
     final CopyGuard guard;
     final EffectiveConfigs configs;
+    /** What the caller needs in the target. */
+    final Role role;
     /** Empty for a deletion. */
     private final SortedMap<ItemName, Optional<Release>> drafts = new TreeMap<>();
     private long parsed;
 
-    Workspace(Caller caller, Route route, ReadView view, SecretVault vault, EffectiveConfigs configs) {
+    Workspace(Caller caller, Route route, ReadView view, SecretVault vault, EffectiveConfigs configs, Role role) {
+        this.role = role;
         this.caller = caller;
         this.route = route;
         this.view = view;
@@ -80,7 +83,7 @@ final class Workspace {
     }
 
     boolean mayEdit(ItemName item) {
-        return caller.may(Role.EDITOR, route.target(item).place());
+        return caller.may(role, route.target(item).place());
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.SecretForm;
+import dev.roster.server.config.Upstream;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.changeset.ChangeSets;
@@ -43,7 +44,8 @@ abstract class PromotionFixture {
     final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry(), vault);
     final ChangeSets sets = new ChangeSets(local.store, local.clock, vault);
     final SpecificProperties specific = new SpecificProperties(local.store);
-    final Promotions promotions = new Promotions(local.store, new EffectiveConfigs(local.store), sets, vault);
+    final Promotions promotions = new Promotions(local.store, new EffectiveConfigs(local.store), sets, vault,
+            Upstream.NONE, null, local.clock);
 
     @AfterEach
     void close() {

@@ -1,6 +1,7 @@
 package dev.roster.server.config.git;
 
 import dev.roster.internal.DecodedText;
+import dev.roster.internal.GitBlob;
 import dev.roster.internal.MalformedTextException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.FollowsGitException;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class EditedFiles {
     private final NamespaceName namespace;
     private final Map<String, TrackedFile> tracked;
+    private final Map<String, Entry> files = new HashMap<>();
     private final Set<String> paths = new HashSet<>();
     private final Map<String, Release> written = new TreeMap<>();
     private final Set<String> inLatin1 = new HashSet<>();
@@ -46,7 +48,7 @@ final class EditedFiles {
     EditedFiles(ReadView view, NamespaceName namespace, Branch branch, List<Release> versions) {
         this.namespace = namespace;
         this.tracked = TrackedFile.all(view, namespace);
-        Map<String, Entry> files = new HashMap<>();
+
         branch.files(CommitReader.MAX_FILES).forEach(file -> files.put(file.path(), file));
         paths.addAll(files.keySet());
         Map<ItemName, String> byItem = new HashMap<>();
@@ -190,6 +192,12 @@ final class EditedFiles {
         }
     }
 
+    /** Returns the id of the content that a file has in the branch, null if it is new. */
+    @Nullable
+    String blob(String path) {
+        return Optional.ofNullable(files.get(path)).map(Entry::blob).orElse(null);
+    }
+
     boolean isWritten(String path) {
         return written.containsKey(path);
     }
@@ -199,13 +207,13 @@ final class EditedFiles {
     }
 
     /** Returns the operations that record the files as those of the applied commit. */
-    List<Operation> tracking(Branch branch) {
+    List<Operation> tracking() {
         List<Operation> operations = new ArrayList<>();
         deleted.forEach(path -> operations.add(new DeleteKeys(GitKeys.file(namespace, path))));
         deleted.forEach(path -> Optional.ofNullable(tracked.get(path))
                 .ifPresent(file -> operations.add(TrackedFile.rememberPath(namespace, file.item(), path))));
         written.forEach((path, version) -> operations.add(new PutKey(GitKeys.file(namespace, path),
-                new TrackedFile(version.item().name(), branch.blobId(bytes(path))).toValue())));
+                new TrackedFile(version.item().name(), GitBlob.id(bytes(path))).toValue())));
         return operations;
     }
 }

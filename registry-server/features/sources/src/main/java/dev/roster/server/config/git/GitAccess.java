@@ -3,6 +3,7 @@ package dev.roster.server.config.git;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.git.Fetch.FailedException;
+import dev.roster.server.config.git.Repositories.Ancestry;
 import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretVault;
@@ -76,6 +77,13 @@ public final class GitAccess {
     Optional<Branch> fetchRevision(NamespaceName namespace, GitSource source, String label) {
         GitCredentials credentials = credentials(namespace, source);
         return idle(() -> repositories.fetchRevision(namespace, source.settings(), credentials, label));
+    }
+
+    /** Finds a commit in the branch. The calling thread must hold the namespace's slot. */
+    Ancestry fetchAncestry(NamespaceName namespace, GitSource source, int depth, String commit, String published) {
+        GitCredentials credentials = credentials(namespace, source);
+        return idle(
+                () -> repositories.fetchAncestry(namespace, source.settings(), credentials, depth, commit, published));
     }
 
     private GitCredentials credentials(NamespaceName namespace, GitSource source) {

@@ -100,7 +100,10 @@ public final class GitEdits implements Upstream {
     }
 
     private static void requirePushable(NamespaceName namespace, GitSource source, List<Release> versions) {
-        source.requireEdits(namespace);
+        if (source.settings().edits() == GitSource.Edits.REFUSE) {
+            throw new FollowsGitException(namespace,
+                    "change the files in the branch " + source.location().branch() + " of " + source.location().url());
+        }
         for (Release version : versions) {
             if (version.entry().action() == Action.STAGED) {
                 throw new FollowsGitException(namespace,
@@ -166,7 +169,7 @@ public final class GitEdits implements Upstream {
         boolean inSync = isHead(applied.commit(), branch);
         Commit commit = GitAccess.idle(() -> branch.push(files.written(), files.deleted(), first.publishedBy(),
                 message(versions), first.publishedAt()));
-        List<Operation> operations = new ArrayList<>(files.tracking(branch));
+        List<Operation> operations = new ArrayList<>(files.tracking());
         operations.addAll(new AppliedCommit(source.location(), inSync ? commit : applied.commit(),
                 inSync ? first.publishedAt() : applied.at(),
                 applied.notes().stream().filter(note -> !files.isWritten(note.file())).toList(), false,

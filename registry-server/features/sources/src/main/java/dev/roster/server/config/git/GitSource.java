@@ -2,7 +2,6 @@ package dev.roster.server.config.git;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.ConfigException.FollowsGitException;
 import dev.roster.server.config.ConfigException.NotFollowingException;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.migration.Migrations;
@@ -90,18 +89,6 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
 
     static Optional<GitSource> find(ReadView view, NamespaceName namespace) {
         return view.find(GitMark.of(namespace)).map(stored -> read(Migrations.current(view, stored)));
-    }
-
-    /** Rejects a change of a namespace that follows a repository and takes no edits. */
-    public static void requireEdits(ReadView view, NamespaceName namespace) {
-        find(view, namespace).ifPresent(source -> source.requireEdits(namespace));
-    }
-
-    void requireEdits(NamespaceName namespace) {
-        if (settings.edits() == Edits.REFUSE) {
-            throw new FollowsGitException(namespace,
-                    "change the files in the branch " + location().branch() + " of " + location().url());
-        }
     }
 
     static GitSource get(ReadView view, NamespaceName namespace) {

@@ -30,14 +30,29 @@ public interface Repositories {
     Optional<Branch> fetchRevision(NamespaceName namespace, Settings settings, GitCredentials credentials,
             String label);
 
+    /** Fetches up to {@code depth} generations of a branch, and finds a commit among them. */
+    Ancestry fetchAncestry(NamespaceName namespace, Settings settings, GitCredentials credentials, int depth,
+            String commit, String published);
+
     /** Returns the namespaces that have a clone on disk. */
     Set<NamespaceName> cached();
 
     /** Deletes a namespace's clone. */
     void forget(NamespaceName namespace);
 
-    /** A branch as it was fetched. Paths are below the folder of the location. */
-    interface Branch extends AutoCloseable {
+    /**
+     * The place of a commit in a branch. The maps have blob ids by path.
+     *
+     * @param found whether the branch has it; if not, the maps are empty
+     * @param cutOff whether older commits may answer differently
+     * @param published whether the published commit is it, or contains it
+     * @param before the files of its first parent
+     */
+    record Ancestry(boolean found, boolean cutOff, boolean published, Map<String, String> before,
+            Map<String, String> files, Map<String, String> atHead) {}
+
+    /** The files of a commit or a checkout. Paths are below the folder of the location. */
+    interface Snapshot {
         Commit head();
 
         /** Lists up to {@code limit} files that are neither hidden nor filtered out; none if the folder does not exist. */
@@ -46,8 +61,10 @@ public interface Repositories {
         /** Returns the content of a regular file, empty if it exceeds {@code maxBytes}. */
         Optional<byte[]> read(Entry file, int maxBytes);
 
-        /** Returns the id that Git gives to a content. */
-        String blobId(byte[] content);
+    }
+
+    /** A branch as it was fetched. */
+    interface Branch extends Snapshot, AutoCloseable {
 
         /**
          * Pushes a commit, unless the branch has moved since it was fetched.
@@ -56,6 +73,10 @@ public interface Repositories {
          * @throws dev.roster.server.store.StoreException.OutcomeUnknownException if it was sent but no response came
          */
         Commit push(Map<String, byte[]> written, Set<String> deleted, String author, String message, Instant at);
+
+        /** Pushes such a commit as a new branch. If that exists with the same files, returns its commit. */
+        Commit pushAs(String branch, Map<String, byte[]> written, Set<String> deleted, String author, String message,
+                Instant at);
 
         @Override
         void close();

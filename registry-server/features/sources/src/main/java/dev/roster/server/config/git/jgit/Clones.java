@@ -7,6 +7,7 @@ import dev.roster.server.config.git.GitCredentials;
 import dev.roster.server.config.git.GitLocation;
 import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.git.Repositories;
+import dev.roster.server.config.git.Repositories.Ancestry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.eclipse.jgit.errors.LargeObjectException;
 import org.eclipse.jgit.util.FileUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,6 +88,18 @@ public final class Clones implements Repositories {
         } catch (IOException e) {
             forget(namespace);
             throw FailedException.unreachable("The label cannot be fetched: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public Ancestry fetchAncestry(NamespaceName namespace, Settings settings, GitCredentials credentials, int depth,
+            String commit, String published) {
+        try {
+            return BranchHistory.fetch(folder(namespace), new Remote(settings, credentials, rules, threads), depth,
+                    commit, published);
+        } catch (IOException | LargeObjectException e) {
+            forget(namespace);
+            throw FailedException.unreachable("The history of the branch cannot be fetched: " + e.getMessage(), e);
         }
     }
 

@@ -103,7 +103,7 @@ final class FetchedBranch implements Repositories.Branch {
     private static Optional<ObjectId> fetchLabel(Repository clone, Transport transport, String label)
             throws IOException {
         String tag = Constants.R_TAGS + label;
-        try (FetchConnection connection = open(transport, tag)) {
+        try (FetchConnection connection = open(transport, tag, 1)) {
             return download(clone, connection,
                     ObjectId.isId(label)
                             ? new ObjectIdRef.Unpeeled(Ref.Storage.NETWORK, label, ObjectId.fromString(label))
@@ -112,14 +112,14 @@ final class FetchedBranch implements Repositories.Branch {
     }
 
     private static ObjectId fetchTip(Repository clone, Transport transport, String name) throws IOException {
-        try (FetchConnection connection = open(transport, name)) {
+        try (FetchConnection connection = open(transport, name, 1)) {
             return download(clone, connection, connection.getRef(name)).orElseThrow(
                     () -> new IOException("the repository has no branch " + Repository.shortenRefName(name)));
         }
     }
 
-    private static FetchConnection open(Transport transport, String name) throws IOException {
-        transport.setDepth(1);
+    static FetchConnection open(Transport transport, String name, int depth) throws IOException {
+        transport.setDepth(depth);
         transport.setTagOpt(TagOpt.NO_TAGS);
         return transport.openFetch(List.of(new RefSpec(name)));
     }
@@ -170,14 +170,14 @@ final class FetchedBranch implements Repositories.Branch {
     }
 
     @Override
-    public String blobId(byte[] content) {
-        try (ObjectInserter ids = new ObjectInserter.Formatter()) {
-            return ids.idFor(Constants.OBJ_BLOB, content).name();
-        }
+    public Commit push(Map<String, byte[]> written, Set<String> deleted, String author, String message, Instant at) {
+        return pushAs(remote.settings().location().branch(), written, deleted, author, message, at);
     }
 
     @Override
-    public Commit push(Map<String, byte[]> written, Set<String> deleted, String author, String message, Instant at) {
+    public Commit pushAs(String branch, Map<String, byte[]> written, Set<String> deleted, String author, String message,
+            Instant at) {
+        String ref = Constants.R_HEADS + branch;
         AtomicBoolean mayBeSent = new AtomicBoolean(true);
         try (ObjectInserter inserter = clone.newObjectInserter()) {
             CommitBuilder builder = new CommitBuilder();
@@ -188,9 +188,24 @@ final class FetchedBranch implements Repositories.Branch {
             builder.setMessage(message.replace('\0', ' ') + "\n");
             ObjectId id = inserter.insert(builder);
             inserter.flush();
-            Commit commit = describe(clone.parseCommit(id));
-            requireTaken(remote.talk(clone, transport -> send(transport, id, mayBeSent)));
-            return commit;
+            RevCommit commit = clone.parseCommit(id);
+            Optional<ObjectId> existing = ref.equals(remote.ref())
+                    ? Optional.empty()
+                    : remote.talk(clone, transport -> {
+                        try (FetchConnection connection = open(transport, ref, 1)) {
+                            return download(clone, connection, connection.getRef(ref));
+                        }
+                    });
+            if (existing.isPresent()) {
+                RevCommit earlier = clone.parseCommit(existing.get());
+                if (!earlier.getTree().equals(commit.getTree())) {
+                    throw FailedException.refused(head, "The branch " + branch + " exists, and has other files",
+                            List.of());
+                }
+                return describe(earlier);
+            }
+            requireTaken(remote.talk(clone, transport -> send(transport, ref, id, mayBeSent)));
+            return describe(commit);
         } catch (IOException | IllegalArgumentException | IllegalStateException e) {
             // The unchecked exceptions come from paths that Git does not allow.
             if (mayBeSent.getAndSet(false)) {
@@ -237,15 +252,17 @@ final class FetchedBranch implements Repositories.Branch {
     }
 
     /** The first to clear {@code mayBeSent} wins: this thread sends, or the timed-out caller reports not sent. */
-    private RemoteRefUpdate send(Transport transport, ObjectId id, AtomicBoolean mayBeSent) throws IOException {
-        RemoteRefUpdate update = new RemoteRefUpdate(clone, null, id, remote.ref(), false, null, tip);
+    private RemoteRefUpdate send(Transport transport, String ref, ObjectId id, AtomicBoolean mayBeSent)
+            throws IOException {
+        ObjectId expected = ref.equals(remote.ref()) ? tip : ObjectId.zeroId();
+        RemoteRefUpdate update = new RemoteRefUpdate(clone, null, id, ref, false, null, expected);
         try (PushConnection connection = transport.openPush()) {
-            Ref present = connection.getRef(remote.ref());
-            if (present == null || !tip.equals(present.getObjectId())) {
+            Ref present = connection.getRef(ref);
+            if (!expected.equals(present == null ? ObjectId.zeroId() : present.getObjectId())) {
                 throw new IOException("somebody else has just pushed");
             }
             if (mayBeSent.getAndSet(false)) {
-                connection.push(NullProgressMonitor.INSTANCE, Map.of(remote.ref(), update));
+                connection.push(NullProgressMonitor.INSTANCE, Map.of(ref, update));
             }
             return update;
         }
