@@ -6496,11 +6496,17 @@ paths:
     delete:
       operationId: deleteUser
       tags: [access]
-      summary: Delete a user with all their tokens
+      summary: Delete a user with their own tokens
       description: Role admin. The last admin stays.
       parameters:
         - $ref: '#/components/parameters/user'
       responses:
+        '200':
+          description: Deleted. These tokens of applications and pipelines, which the person has issued, stay valid; replace them
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TokenPage'}
         '204':
           description: The user is deleted
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
@@ -6578,6 +6584,12 @@ paths:
       parameters:
         - $ref: '#/components/parameters/account'
       responses:
+        '200':
+          description: Deleted. These tokens of applications and pipelines, which the person has issued, stay valid; replace them
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TokenPage'}
         '204':
           description: Done
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
@@ -6844,6 +6856,7 @@ paths:
       summary: List tokens without their secrets
       description: Any role; admins see those of all users, others their own.
       parameters:
+        - {name: issuer, in: query, description: 'Only the tokens that this user has issued, also after the user''s removal', schema: {type: string}, example: eve}
         - $ref: '#/components/parameters/limit'
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/consistency'
@@ -7245,9 +7258,9 @@ paths:
       operationId: listGrants
       tags: [access]
       summary: List the grants in a namespace
-      description: Role admin in the namespace.
+      description: Role admin in the namespace. Includes the grants on patterns that apply in it.
       parameters:
-        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/namespaceOrPattern'
         - $ref: '#/components/parameters/limit'
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/consistency'
@@ -7274,7 +7287,7 @@ paths:
       summary: Get the grants of a user, group or application
       description: Role admin in the namespace.
       parameters:
-        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/namespaceOrPattern'
         - $ref: '#/components/parameters/holder'
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
@@ -7298,7 +7311,7 @@ paths:
       summary: Set the grants of a user, group or application
       description: Role admin in the namespace. The request replaces what was granted before.
       parameters:
-        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/namespaceOrPattern'
         - $ref: '#/components/parameters/holder'
       requestBody:
         required: true
@@ -7329,7 +7342,7 @@ paths:
       summary: Revoke the grants of a user, group or application
       description: Role admin in the namespace. A role that they have everywhere stays.
       parameters:
-        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/namespaceOrPattern'
         - $ref: '#/components/parameters/holder'
         - name: revision
           in: query
@@ -9476,6 +9489,13 @@ components:
       description: The name of something that may be deleted although it is in use; can be repeated
       schema: {type: array, items: {type: string}}
       example: [orders]
+    namespaceOrPattern:
+      name: namespace
+      in: path
+      required: true
+      description: A namespace or, for global admins, a pattern such as `pr-*`, which matches no production environment
+      schema: {type: string, pattern: '^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9*])?$'}
+      example: default
     previewDeletion:
       name: preview
       in: query
@@ -10264,7 +10284,7 @@ components:
       type: object
       required: [namespace, grants]
       properties:
-        namespace: {type: string}
+        namespace: {type: string, description: 'A namespace, or a pattern such as `pr-*`, which matches no production environment'}
         grants: {type: array, items: {$ref: '#/components/schemas/Grant'}}
     GrantsRequest:
       type: object
@@ -10277,7 +10297,7 @@ components:
       required: [holder, namespace, grants, grantedBy, grantedAt, revision]
       properties:
         holder: {type: string, description: '`user:NAME`, `group:NAME` or `application:NAMESPACE:NAME`'}
-        namespace: {type: string}
+        namespace: {type: string, description: 'A namespace, or a pattern such as `pr-*`, which matches no production environment'}
         grants: {type: array, items: {$ref: '#/components/schemas/Grant'}}
         grantedBy: {type: string}
         grantedAt: {type: string, format: date-time}
@@ -10334,7 +10354,7 @@ components:
         profiles: {type: array, maxItems: 20, items: {type: string, minLength: 1, maxLength: 63}, description: Under which it runs; otherwise the current ones stay}
     Application:
       type: object
-      required: [namespace, name, profiles, createdBy, createdAt, revision]
+      required: [namespace, name, profiles, createdBy, createdAt, revision, pipeline]
       properties:
         namespace: {type: string}
         name: {type: string}
@@ -10342,6 +10362,7 @@ components:
         createdBy: {type: string}
         createdAt: {type: string, format: date-time}
         revision: {type: integer, format: int64}
+        pipeline: {type: boolean, description: 'Whether it is the account of a pipeline, which has only its grants'}
     ApplicationTokenRequest:
       type: object
       additionalProperties: false
@@ -13449,6 +13470,7 @@ components:
           items: {type: string}
           description: Of which namespaces it may read them; for callers who may, and admins; not together with `secrets` being true
         grants: {type: array, items: {$ref: '#/components/schemas/NamespaceGrants'}, description: 'Where it may do something, and what, at most; left out for wherever the caller may'}
+        pipeline: {type: string, description: 'The name of a pipeline, to which the token belongs instead of the caller. Its account `default:NAME` is created with `grants`; while it has valid tokens, these must be left out or be the same. For global admins'}
     Token:
       type: object
       required: [id, user, role, description, createdAt, expiresAt, secrets, secretNamespaces, grants]

@@ -9,6 +9,7 @@ import dev.roster.cli.admin.ExportCommand;
 import dev.roster.cli.admin.MembersCommand;
 import dev.roster.cli.admin.ReadyCommand;
 import dev.roster.cli.admin.SecretsCommand;
+import dev.roster.cli.admin.TokenCommand;
 import dev.roster.cli.change.ActivityCommand;
 import dev.roster.cli.change.ChangeCommand;
 import dev.roster.cli.command.CommandRunner;
@@ -77,6 +78,7 @@ public final class RosterCli {
         all.put("context", () -> new ContextCommand(terminal));
         all.put("completion", CompletionCommand::new);
         all.put("app", AppCommand::new);
+        all.put("token", () -> new TokenCommand());
         all.put("access", AccessCommand::new);
         all.put("account", () -> new AccountCommand());
         all.put("secrets", SecretsCommand::new);

@@ -85,8 +85,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
         check(classes().that().resideInAPackage(in(part + "..")).and().resideOutsideOfPackage(in("cluster.bootstrap"))
                 .should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        platformAnd(in(part + ".."), in("argument"), in("problem"), in("store"), "io.micrometer.core..",
-                                "dev.roster.routing"))
+                        platformAnd(in(part + ".."), in("argument"), in("problem"), in("store"), in("environment"),
+                                "io.micrometer.core..", "dev.roster.routing"))
                 .because("access and readiness are decided below every feature and every edge"));
     }
 

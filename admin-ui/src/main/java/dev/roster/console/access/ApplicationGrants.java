@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param members of a group; empty if the user may not list groups
  */
-record ApplicationGrants(String holder, List<Grant> grants, List<String> members) {
+record ApplicationGrants(String holder, String namespace, List<Grant> grants, List<String> members) {
 
     /** Lists the holders for an admin of the namespace, the team first. */
     static List<ApplicationGrants> list(Api api, Rights rights, String ns, String application) {
@@ -29,7 +29,7 @@ record ApplicationGrants(String holder, List<Grant> grants, List<String> members
                 : Map.of();
         return api.all(ApiCall.get("/namespaces/{ns}/grants", ns), HolderGrants.class)
                 .filter(held -> !held.holder().equals("application:" + ns + ":" + application))
-                .map(held -> new ApplicationGrants(held.holder(),
+                .map(held -> new ApplicationGrants(held.holder(), held.namespace(),
                         Grant.collapse(held.grants()).stream().filter(grant -> reaches(grant, application)).toList(),
                         members.getOrDefault(held.holder(), List.of())))
                 .filter(held -> !held.grants.isEmpty()).sorted(Comparator.comparing(held -> !held.isTeam())).toList();

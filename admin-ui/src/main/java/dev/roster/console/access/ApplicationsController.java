@@ -5,6 +5,7 @@ import dev.roster.api.overview.Overview;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.Grant;
+import dev.roster.api.security.HolderGrants;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.Token;
 import dev.roster.client.ApiCall;
@@ -185,7 +186,12 @@ class ApplicationsController {
             model.asMap().putIfAbsent("form",
                     TokenForm.of(name, tokens.stream().anyMatch(token -> token.secretNamespaces().contains(ns))));
             model.addAttribute("tokens", tokens).addAttribute("ending", ending);
-            model.addAttribute("present", find(api, ns, name).orElse(null));
+            Application present = find(api, ns, name).orElse(null);
+            model.addAttribute("present", present);
+            if (present != null && present.pipeline() && rights.mayEverywhere(Role.ADMIN)) {
+                model.addAttribute("granted", api.list(ApiCall.get("/grants/{holder}", "application:" + ns + ":" + name)
+                        .query("limit", PAGE_SIZE), HolderGrants.class));
+            }
             model.addAttribute("holders", ApplicationGrants.list(api, rights, ns, name));
         }
         model.addAttribute("name", name).addAttribute("admin", admin).addAttribute("own", own);

@@ -13,6 +13,7 @@ import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -31,6 +32,7 @@ class GrantsController {
     private static final String LIST = "redirect:/console/ns/{ns}/access";
     private static final String HOLDER = LIST + "/{holder}";
     private static final int PAGE_SIZE = 100;
+    private static final Pattern PATTERN = Pattern.compile("[a-z0-9][a-z0-9-]{0,61}\\*");
 
     @ModelAttribute("roles")
     List<Role> roles() {
@@ -80,38 +82,43 @@ class GrantsController {
     @PostMapping
     String give(@PathVariable String ns, @RequestParam String who, @RequestParam String name, @RequestParam Role role,
             @RequestParam(required = false) @Nullable Kind kind, @RequestParam(defaultValue = "") String things,
-            Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
+            @RequestParam(defaultValue = "") String pattern, Api api, Model model, HttpServletResponse response,
+            RedirectAttributes redirect) {
         GrantForm form = new GrantForm(who, name.strip(), role, kind, things.strip());
-        Flaw flaw = form.flaw();
+        String where = where(ns, pattern);
+        Flaw flaw = where.equals(ns) || PATTERN.matcher(where).matches()
+                ? form.flaw()
+                : Flaw.of("pattern", "grants.flaw.pattern");
         if (flaw == null) {
             try {
                 String holder = form.holder(ns);
-                Held present = Held.find(api, ns, holder);
+                Held present = Held.find(api, where, holder);
                 List<Grant> grants = present.with(form.grant());
                 if (!grants.equals(present.grants())) {
-                    Held.replace(api, ns, holder, grants, present.revision());
+                    Held.replace(api, where, holder, grants, present.revision());
                 }
                 Flash.done(redirect, "grants.given", form.name());
-                redirect.addAttribute("ns", ns);
-                return LIST;
+                return where.equals(ns) ? toList(ns, redirect) : toHolder(ns, where, holder, redirect);
             } catch (RefusedException e) {
                 if (e.is("conflict")) {
-                    return overtaken(ns, form.holder(ns), redirect);
+                    return overtaken(ns, where, form.holder(ns), redirect);
                 }
                 flaw = form.flaw(e);
             }
         }
         response.setStatus(400);
         model.addAttribute("flaw", flaw);
-        model.addAttribute("form", form);
+        model.addAttribute("form", form).addAttribute("pattern", pattern);
         return page(ns, null, api, model);
     }
 
     @GetMapping("/{holder}")
-    String holder(@PathVariable String ns, @PathVariable String holder, Rights rights, Api api, Model model) {
+    String holder(@PathVariable String ns, @PathVariable String holder, @RequestParam(defaultValue = "") String pattern,
+            Rights rights, Api api, Model model) {
         rights.require(Role.ADMIN, ns);
         model.addAttribute("holder", holder);
-        model.addAttribute("held", Held.find(api, ns, holder));
+        model.addAttribute("held", Held.find(api, where(ns, pattern), holder));
+        model.addAttribute("pattern", pattern.isBlank() ? null : pattern);
         model.addAttribute("form", GrantForm.to(holder));
         return "console/access/holder";
     }
@@ -121,32 +128,45 @@ class GrantsController {
     String take(@PathVariable String ns, @PathVariable String holder, @RequestParam long revision,
             @RequestParam(required = false) @Nullable Integer index,
             @RequestParam(defaultValue = "false") boolean allKinds,
-            Api api, RedirectAttributes redirect) {
-        Held present = Held.find(api, ns, holder);
+            @RequestParam(defaultValue = "") String pattern, Api api, RedirectAttributes redirect) {
+        String where = where(ns, pattern);
+        Held present = Held.find(api, where, holder);
         if (present.revision() != revision || (index != null && (index < 0 || index >= present.grants().size()))) {
-            return overtaken(ns, holder, redirect);
+            return overtaken(ns, where, holder, redirect);
         }
         List<Grant> rest = index == null ? List.of() : present.without(index, allKinds);
         try {
-            Held.replace(api, ns, holder, rest, revision);
+            Held.replace(api, where, holder, rest, revision);
         } catch (RefusedException e) {
             if (!e.is("conflict")) {
                 throw e;
             }
-            return overtaken(ns, holder, redirect);
+            return overtaken(ns, where, holder, redirect);
         }
         Flash.done(redirect, "grants.taken", holder.substring(holder.indexOf(':') + 1));
-        redirect.addAttribute("ns", ns);
-        if (rest.isEmpty()) {
-            return LIST;
-        }
-        redirect.addAttribute("holder", holder);
-        return HOLDER;
+        return rest.isEmpty() ? toList(ns, redirect) : toHolder(ns, where, holder, redirect);
     }
 
-    private static String overtaken(String ns, String holder, RedirectAttributes redirect) {
+    /** Grants on a pattern are managed from the pages of any namespace. */
+    private static String where(String ns, String pattern) {
+        return pattern.isBlank() ? ns : pattern.strip();
+    }
+
+    private static String overtaken(String ns, String where, String holder, RedirectAttributes redirect) {
         Flash.problem(redirect, "access.overtaken");
+        return toHolder(ns, where, holder, redirect);
+    }
+
+    private static String toList(String ns, RedirectAttributes redirect) {
+        redirect.addAttribute("ns", ns);
+        return LIST;
+    }
+
+    private static String toHolder(String ns, String where, String holder, RedirectAttributes redirect) {
         redirect.addAttribute("ns", ns).addAttribute("holder", holder);
+        if (!where.equals(ns)) {
+            redirect.addAttribute("pattern", where);
+        }
         return HOLDER;
     }
 

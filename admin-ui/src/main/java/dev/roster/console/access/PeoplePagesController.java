@@ -70,6 +70,7 @@ class PeoplePagesController {
         model.addAttribute("account", read(name, api)).addAttribute("sessions",
                 api.all(ApiCall.get("/console-sessions").query("user", name.strip()), ConsoleSessionInfo.class)
                         .toList());
+        IssuedTokens.show(api, name, model);
         return "console/access/account";
     }
 
@@ -77,6 +78,7 @@ class PeoplePagesController {
     String confirmBlock(@RequestParam String name, Api api, Model model, HttpServletResponse response) {
         try {
             model.addAttribute("account", read(name, api));
+            IssuedTokens.show(api, name, model);
             return "console/access/account-block";
         } catch (RefusedException e) {
             model.addAttribute("flaw", Flaw.said("name", e)).addAttribute("name", name);
@@ -110,14 +112,16 @@ class PeoplePagesController {
     @GetMapping("/delete")
     String confirmDeletion(@RequestParam String name, Api api, Model model) {
         model.addAttribute("account", read(name, api));
+        IssuedTokens.show(api, name, model);
         return "console/access/account-delete";
     }
 
     @PostMapping("/delete")
     String delete(@RequestParam String name, Api api, RedirectAttributes redirect) {
+        String next = IssuedTokens.afterRemoval(api, name, "redirect:" + ROOT, redirect);
         api.tell(ApiCall.delete("/accounts/{account}", name));
         Flash.done(redirect, "people.delete.done", name);
-        return "redirect:" + ROOT;
+        return next;
     }
 
     /** @param name the account whose page has the form, empty for the list of all sessions */

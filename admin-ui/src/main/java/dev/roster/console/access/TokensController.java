@@ -66,7 +66,9 @@ class TokensController {
     }
 
     @GetMapping
-    String list(@RequestParam(required = false) @Nullable String cursor, Api api, Model model) {
+    String list(@RequestParam(required = false) @Nullable String cursor,
+            @RequestParam(required = false) @Nullable String issuer, Api api, Model model) {
+        model.addAttribute("issuer", issuer);
         model.addAttribute("lifetime", TokenForm.DEFAULT_LIFETIME);
         model.addAttribute("choice", SecretsChoice.NONE);
         return page(api, cursor, model);
@@ -137,8 +139,10 @@ class TokensController {
     }
 
     private String page(Api api, @Nullable String cursor, Model model) {
-        Page<Token> page = api.list(ApiCall.get("/tokens").query("limit", PAGE_SIZE).query("cursor", cursor),
-                Token.class);
+        // The pager keeps no filter, so an issuer's tokens are on one page.
+        Page<Token> page = model.getAttribute("issuer") instanceof String issuer
+                ? new Page<>(0, api.all(ApiCall.get("/tokens").query("issuer", issuer), Token.class).toList(), null)
+                : api.list(ApiCall.get("/tokens").query("limit", PAGE_SIZE).query("cursor", cursor), Token.class);
         model.addAttribute("page", page);
         Set<String> ending = EndingTokens.among(page.items(), moments.now());
         model.addAttribute("ending", ending);

@@ -109,6 +109,8 @@ class UsersController {
 
     @PostMapping("/{name}/delete")
     String delete(@PathVariable String name, Api api, RedirectAttributes redirect) {
+        // Asked first, since admins may delete themselves.
+        String next = IssuedTokens.afterRemoval(api, name, LIST, redirect);
         try {
             api.tell(ApiCall.delete("/users/{name}", name));
         } catch (RefusedException e) {
@@ -121,7 +123,7 @@ class UsersController {
             }
         }
         Flash.done(redirect, "users.deleted", name);
-        return LIST;
+        return next;
     }
 
     private static String page(Api api, @Nullable String cursor, Model model) {
@@ -139,6 +141,7 @@ class UsersController {
             return "console/access/user-gone";
         }
         model.addAttribute("subject", found.get());
+        IssuedTokens.show(api, name, model);
         if (!model.containsAttribute("choice")) {
             model.addAttribute("choice", SecretsChoice.of(found.get().secrets(), found.get().secretNamespaces()));
         }

@@ -78,12 +78,12 @@ public record Rights(Role highest, Role everywhere, List<NamespaceGrants> grants
 
     /** The namespaces in which the user was granted something, in order. */
     public List<String> namespaces() {
-        return grants.stream().map(NamespaceGrants::namespace).sorted().toList();
+        return grants.stream().map(NamespaceGrants::namespace).filter(name -> !name.endsWith("*")).sorted().toList();
     }
 
-    /** What the user was granted in a namespace. */
+    /** What the user was granted in a namespace. Only the server knows that a pattern leaves out production. */
     public Stream<Grant> in(String namespace) {
-        return grants.stream().filter(each -> each.namespace().equals(namespace))
+        return grants.stream().filter(each -> covers(each.namespace(), namespace))
                 .flatMap(each -> each.grants().stream());
     }
 

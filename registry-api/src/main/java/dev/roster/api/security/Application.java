@@ -12,9 +12,10 @@ import java.util.List;
  * @param createdBy who created it
  * @param createdAt when
  * @param revision store revision of its last change
+ * @param pipeline whether it is the account of a pipeline, which has only its grants
  */
 public record Application(String namespace, String name, List<String> profiles, String createdBy, Instant createdAt,
-        long revision) {
+        long revision, boolean pipeline) {
     public Application {
         profiles = List.copyOf(profiles);
     }

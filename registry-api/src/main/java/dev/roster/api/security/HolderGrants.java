@@ -7,7 +7,7 @@ import java.util.List;
  * A holder's grants in a namespace.
  *
  * @param holder who: {@code user:eve}, {@code group:payments} or {@code application:shop:orders}
- * @param namespace the namespace
+ * @param namespace the namespace, or a pattern such as {@code pr-*}
  * @param grants the grants
  * @param grantedBy who last changed them
  * @param grantedAt when

@@ -14,9 +14,18 @@ import org.jspecify.annotations.Nullable;
  *     an admin; null means no
  * @param secretNamespaces of which namespaces it may read them, if not of all; null means none
  * @param grants the grants that limit its access; null for wherever the caller has access
+ * @param pipeline the name of a pipeline, to which the token belongs instead of the caller; {@code grants} are then
+ *     given to its account. Needs a global admin
  */
 public record TokenRequest(@Nullable String description, @Nullable Role role, @Nullable Duration ttl,
-        @Nullable Boolean secrets, @Nullable List<String> secretNamespaces, @Nullable List<NamespaceGrants> grants) {
+        @Nullable Boolean secrets, @Nullable List<String> secretNamespaces, @Nullable List<NamespaceGrants> grants,
+        @Nullable String pipeline) {
+    /** Asks for a token of the caller. */
+    public TokenRequest(@Nullable String description, @Nullable Role role, @Nullable Duration ttl,
+            @Nullable Boolean secrets, @Nullable List<String> secretNamespaces,
+            @Nullable List<NamespaceGrants> grants) {
+        this(description, role, ttl, secrets, secretNamespaces, grants, null);
+    }
 
     /** Asks for a token that may read no secrets. */
     public TokenRequest(@Nullable String description, @Nullable Role role, @Nullable Duration ttl) {

@@ -40,16 +40,20 @@ public final class AccessCommand {
         List<HolderGrants> all = all(namespace);
         return all.isEmpty()
                 ? "There are no grants in " + namespace + "; global roles still apply."
-                : all.stream().map(AccessCommand::line).collect(Collectors.joining("\n"));
+                : all.stream().map(
+                        one -> line(one) + (one.namespace().equals(namespace) ? "" : " (in " + one.namespace() + ")"))
+                        .collect(Collectors.joining("\n"));
     }
 
     @Command(name = "grant", description = "Grants a role, in addition to existing grants.", footer = EXAMPLE)
-    String grant(@Parameters(paramLabel = "NAMESPACE", description = "Where.") String namespace,
+    String grant(
+            @Parameters(paramLabel = "NAMESPACE", description = "A namespace, or a pattern such as pr-*, which matches no production environment.") String namespace,
             @Option(names = "--to", paramLabel = "HOLDER", required = true, description = "user:NAME, group:NAME or application:NAMESPACE:NAME.") String holder,
             @Option(names = "--role", paramLabel = "ROLE", required = true, description = "reader, application, editor or admin.") String role,
             @Option(names = "--on", paramLabel = "THINGS", description = "services, items, keys (coordination objects) or kv (keys with values), optionally with /NAME or /PREFIX*. all/NAME and all/PREFIX* cover all four. Default: the whole namespace.") @Nullable String on)
             throws IOException, Refused {
-        HolderGrants before = all(namespace).stream().filter(one -> one.holder().equals(holder)).findFirst()
+        HolderGrants before = all(namespace).stream()
+                .filter(one -> one.holder().equals(holder) && one.namespace().equals(namespace)).findFirst()
                 .orElse(null);
         List<Object> grants = new ArrayList<>(before == null ? List.of() : before.grants());
         grants.add(described(role, on));
@@ -61,11 +65,11 @@ public final class AccessCommand {
     }
 
     @Command(name = "revoke", description = "Revokes all grants of a user, group or application in a namespace.", footer = "%nExample: bin/roster access revoke shop --from=user:eve")
-    String revoke(@Parameters(paramLabel = "NAMESPACE", description = "Where.") String namespace,
+    String revoke(@Parameters(paramLabel = "NAMESPACE", description = "As for grant.") String namespace,
             @Option(names = "--from", paramLabel = "HOLDER", required = true, description = "As for grant.") String holder)
             throws IOException, Refused {
         server.call("DELETE", path(namespace) + "/grants/" + encode(holder), "");
-        return holder + " has no grants in " + namespace + " any more. A global role still applies.";
+        return holder + " has no grants in " + namespace + " any more. A global role or another pattern still applies.";
     }
 
     @Command(name = "who", description = "Lists who has a permission, and why.", footer = "%nExample: bin/roster access who shop --role=editor --on=items/orders")

@@ -4,6 +4,7 @@ import dev.roster.api.security.Account;
 import dev.roster.api.security.Block;
 import dev.roster.api.security.BlockRequest;
 import dev.roster.api.security.ConsoleSessionInfo;
+import dev.roster.api.security.Token;
 import dev.roster.cli.command.CommandGroup;
 import dev.roster.cli.command.Result;
 import dev.roster.cli.command.Table;
@@ -22,14 +23,14 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** The actions on people's accounts, for admins and their offboarding scripts. */
-@Command(name = "account", description = "Lists accounts, blocks people and ends their console sessions.", footer = "%nExample: bin/roster account block eve@sso")
+@Command(name = "account", description = "Lists accounts, blocks and deletes people, and ends their console sessions.", footer = "%nExample: bin/roster account block eve@sso")
 public final class AccountCommand implements CommandGroup {
     @Mixin
     private final ServerConnection server = new ServerConnection();
 
     @Override
     public List<Class<?>> actions() {
-        return List.of(ListAccounts.class, Show.class, BlockPerson.class, Unblock.class, ListBlocks.class,
+        return List.of(ListAccounts.class, Show.class, BlockPerson.class, Unblock.class, ListBlocks.class, Delete.class,
                 ListSessions.class, EndSession.class, EndSessions.class);
     }
 
@@ -144,6 +145,28 @@ public final class AccountCommand implements CommandGroup {
             Table table = new Table("NAME", "BY", "SINCE", "REASON");
             all.forEach(one -> table.add(one.name(), one.by(), one.at(), one.reason()));
             return Result.of(all, table.toString());
+        }
+    }
+
+    @Command(name = "delete", description = "Deletes a user or an account with its own tokens, and lists the tokens that it issued for applications and pipelines.", footer = "%nExample: bin/roster account delete eve --preview")
+    static final class Delete extends NamedAction {
+        @Option(names = "--preview", description = "Only lists those tokens.")
+        private boolean preview;
+
+        @Override
+        protected Result run(NamespaceApi api) {
+            List<Token> issued = TokenCommand.all(api, name).stream().filter(token -> token.application() != null)
+                    .toList();
+            if (preview) {
+                api.ask(ApiCall.get("/accounts/{name}", name), Account.class);
+            } else {
+                api.client().api()
+                        .tell(ApiCall.delete(name.contains("@") ? "/accounts/{name}" : "/users/{name}", name));
+            }
+            return Result.of(issued, (preview ? "Nothing is deleted. " : name + " is deleted. ") + (issued.isEmpty()
+                    ? "No application or pipeline has a token that " + name + " issued."
+                    : "These tokens that " + name + " issued stay valid. Replace them, then use 'token revoke ID':\n"
+                            + TokenCommand.table(issued)));
         }
     }
 

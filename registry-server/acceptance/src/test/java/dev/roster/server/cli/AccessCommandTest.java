@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,65 @@ class AccessCommandTest extends ServerTest {
         assertThat(run("access", "revoke", "cli", "--from=user:cli-eve")).isZero();
         assertThat(run("access", "list", "cli")).isZero();
         assertThat(said()).startsWith("There are no grants");
+    }
+
+    @Test
+    void givesAPipelineATokenThatOutlivesItsIssuer() throws IOException {
+        send(json(asAdmin("/api/v1/users/cli-lena"), "PUT",
+                "{\"role\":\"admin\",\"password\":\"correct horse battery\"}"));
+        Path password = Files.writeString(directory.resolve("password"), "correct horse battery");
+        assertThat(new OperatorCommand(new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8))
+                .run(new String[]{"token", "create", "cli-ci", "--grant=cli-staging=reader", "--grant=cli-pr-*=admin",
+                        "--ttl=90d",
+                        "--url=http://127.0.0.1:" + port(), "--user=cli-lena", "--password-file=" + password}))
+                .as("%s", err).isZero();
+        String token = said();
+        assertThat(token).matches("rst_\\S+");
+
+        assertThat(run("account", "delete", "cli-lena", "--preview")).isZero();
+        assertThat(said()).contains("default:cli-ci");
+        assertThat(run("account", "delete", "cli-lena")).isZero();
+        assertThat(said()).contains("default:cli-ci", "stay valid");
+        assertThat(run("token", "list", "--issuer=cli-lena")).isZero();
+        assertThat(said().lines()).hasSize(2).last().asString().contains("default:cli-ci");
+        assertThat(Stream.of("cli-staging/configs", "cli-pr-7/grants", "cli-staging/grants", "default/services")
+                .map(path -> send(withToken(get("/api/v1/namespaces/" + path), token)).statusCode()))
+                .containsExactly(200, 200, 403, 403);
+        assertThat(run("access", "who", "cli-pr-7", "--role=admin")).isZero();
+        assertThat(said()).containsPattern("application:default:cli-ci +admin in cli-pr-\\*");
+        assertThat(run("access", "grant", "cli-pr-7", "--to=application:default:cli-ci", "--role=reader")).isZero();
+        assertThat(run("access", "grant", "cli-qa-*", "--to=application:default:cli-ci", "--role=editor")).isZero();
+        assertThat(run("access", "list", "cli-pr-7")).isZero();
+        assertThat(said())
+                .matches("application:default:cli-ci +admin \\(in cli-pr-\\*\\)\\Rapplication:default:cli-ci +reader");
+
+        assertThat(run("token", "revoke", "cli-ci")).as("%s", err).isZero();
+        assertThat(send(withToken(get("/api/v1/identity"), token)).statusCode()).isEqualTo(401);
+        assertThat(run("access", "list", "cli-qa-*")).isZero();
+        assertThat(said()).startsWith("There are no grants");
+    }
+
+    @Test
+    void appliesAndExportsGrantsOnAPattern() throws IOException {
+        Path manifest = Files.writeString(directory.resolve("previews.yaml"), """
+                namespaces:
+                  default:
+                    applications:
+                      cli-deploy: {pipeline: true}
+                  cli-preview-*:
+                    grants:
+                      application:default:cli-deploy: [admin]
+                """);
+
+        assertThat(run("apply", manifest.toString(), "--set=cli-previews")).as("%s", err).isZero();
+
+        assertThat(run("token", "create", "cli-deploy")).as("%s", err).isZero();
+        assertThat(send(withToken(get("/api/v1/namespaces/cli-preview-1/grants"), said())).statusCode()).isEqualTo(200);
+        assertThat(send(asAdmin("/api/v1/manifests")).body()).contains("cli-preview-*:", "pipeline: true");
+        Files.writeString(manifest, "namespaces: {}");
+        assertThat(run("apply", manifest.toString(), "--set=cli-previews", "--prune")).as("%s", err).isZero();
+        assertThat(send(asAdmin("/api/v1/manifests")).body()).doesNotContain("cli-preview-*", "cli-deploy");
     }
 
     @Test

@@ -3,21 +3,30 @@ package dev.roster.server.api.description;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.ServerTest;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.environment.Environment;
 import dev.roster.server.fixture.RawConnection;
 import dev.roster.server.fixture.RawConnection.Answer;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -85,6 +94,9 @@ class AccessTableTest extends ServerTest {
     private final Description description = Description.read();
     private final JsonMapper json = new JsonMapper();
 
+    @Autowired
+    private Store store;
+
     @Test
     void answersEveryCallerAsTheTableSays() throws IOException {
         List<String> expected = new ClassPathResource(TABLE).getContentAsString(StandardCharsets.UTF_8).lines()
@@ -100,7 +112,7 @@ class AccessTableTest extends ServerTest {
                 "%-6s %-86s".formatted(operation.split(" ")[0], operation.split(" ")[1].replace("/api/v1", "")))));
         List<String> refusals = new ArrayList<>();
         for (String name : CALLERS) {
-            Map<String, String> values = furnish(name);
+            Map<String, String> values = furnish(name, "access-" + name);
             for (String operation : operations) {
                 Answer answer = ask(operation, values);
                 answers.get(operation).append(' ').append(answer.status());
@@ -114,6 +126,40 @@ class AccessTableTest extends ServerTest {
         Files.writeString(Path.of("target", "access.txt"),
                 String.join("\n", actual) + "\n\n" + String.join("\n", refusals) + "\n");
         assertThat(actual).isEqualTo(expected);
+    }
+
+    /** A pattern gives as much in a production environment as no grant at all, whatever the environment is called. */
+    @Test
+    void deniesAPipelineEverythingInProduction() throws IOException {
+        make("PUT", "/api/v1/namespaces/access-source/configs/copied-too", "{\"format\":\"text\",\"content\":\"x\"}");
+        List<String> rows = new ClassPathResource(TABLE).getContentAsString(StandardCharsets.UTF_8).lines()
+                .filter(line -> !line.startsWith("#") && !line.isBlank()).toList();
+        for (String namespace : List.of("pr-main", "production")) {
+            Map<String, String> values = furnish(namespace, namespace);
+            Outcome.await(AuditContext.outside(() -> store.commit(Txn.of(
+                    new Environment(new NamespaceName(namespace), 1, true, null, Set.of(), Instant.EPOCH, null, null)
+                            .put()))));
+            JsonNode issued = make("POST", "/api/v1/tokens", """
+                    {"description":"ci","pipeline":"ci-%s","grants":[{"namespace":"pr-*","grants":[{"role":"admin"}]},
+                      {"namespace":"pro*","grants":[{"role":"admin"}]}]}""".formatted(namespace));
+            values.put("credentials", "Bearer " + issued.get("secret").asString());
+            assertThat(send(withToken(get("/api/v1/namespaces/pr-other/grants"), issued.get("secret").asString()))
+                    .statusCode()).isEqualTo(200);
+            List<String> allowed = new ArrayList<>();
+            for (String row : rows) {
+                String operation = row.replaceAll("\\s+[\\d ]+$", "").replaceAll("\\s+", " ").replace(" /",
+                        " /api/v1/");
+                Answer answer = ask(operation, values);
+                boolean mayAsk = !row.endsWith(" 403") && !operation.contains("{namespace}");
+                // The last column is the admin of another namespace; 401 there is the check of a webhook's signature.
+                boolean denied = answer.status() == 403
+                        || (answer.status() >= 400 && row.endsWith(" " + answer.status()));
+                if (mayAsk ? answer.status() < 300 && answer.body().contains("\"" + namespace + "\"") : !denied) {
+                    allowed.add(operation + " => " + answer.status() + " " + answer.body());
+                }
+            }
+            assertThat(allowed).as(namespace).isEmpty();
+        }
     }
 
     private Answer ask(String operation, Map<String, String> values) throws IOException {
@@ -180,12 +226,12 @@ class AccessTableTest extends ServerTest {
     }
 
     /** Makes a caller, and what it finds in its namespace; returns what its requests say. */
-    private Map<String, String> furnish(String name) {
+    private Map<String, String> furnish(String name, String namespace) {
         Map<String, String> values = new HashMap<>(
-                Map.of("caller", name, "namespace", "access-" + name, "changeSet", "1"));
-        String here = "/api/v1/namespaces/access-" + name;
+                Map.of("caller", name, "namespace", namespace, "changeSet", "1"));
+        String here = "/api/v1/namespaces/" + namespace;
         boolean granted = name.equals("team") || name.equals("stranger");
-        String role = granted ? "none" : name.equals("nobody") || name.equals("revoked") ? "admin" : name;
+        String role = granted ? "none" : List.of("reader", "application", "editor").contains(name) ? name : "admin";
         make("PUT", "/api/v1/users/access-" + name, "{\"role\":\"" + role + "\",\"password\":\"" + PASSWORD + "\"}");
         if (granted) {
             String where = name.equals("team") ? here : "/api/v1/namespaces/access-elsewhere";

@@ -148,8 +148,8 @@ class DescriptionTest extends ServerTest {
                         .anyMatch(header -> header != null && header.name().equals("Prefer"))) {
                     assertThat(successes.remove(204)).as(name + " has a body only on request").isTrue();
                 }
-                if (type == Deletion.class) {
-                    // Only the preview has a body.
+                if (type == Deletion.class || name.matches("DELETE /api/v1/(users|accounts)/\\{\\w+}")) {
+                    // Only the preview has a body, or the removal of a person whose tokens remain.
                     successes.remove(204);
                 }
                 assertThat(successes).as(name).isNotEmpty().isSubsetOf(200, 201, 202);

@@ -4,6 +4,7 @@ import dev.roster.api.security.Grant.Kind;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.check.MetadataSupply;
+import dev.roster.server.manifest.SectionMapper.Desired;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Application;
 import dev.roster.server.security.ApplicationName;
@@ -18,6 +19,7 @@ import dev.roster.server.security.OriginalName;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.UserName;
 import dev.roster.server.security.Users;
+import io.grpc.Context;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -122,10 +124,11 @@ final class AccessMappers {
 
         @Override
         public Desired read(Caller caller, ObjectId id, YamlValue value, Context context) {
-            value.allowOnly("profiles");
+            value.allowOnly("profiles", "pipeline");
             Application wanted = new Application(name(id), value.get("profiles", YamlValue::texts, List.of()),
-                    caller.name(), Instant.EPOCH, 0);
-            return new Desired(form(wanted), () -> applications.put(caller, wanted.name(), wanted.profiles()));
+                    value.get("pipeline", YamlValue::flag, false), caller.name(), Instant.EPOCH, 0);
+            return new Desired(form(wanted),
+                    () -> applications.put(caller, wanted.name(), wanted.profiles(), wanted.pipeline()));
         }
 
         @Override
@@ -143,7 +146,8 @@ final class AccessMappers {
         }
 
         private static Object form(Application application) {
-            return new ExportedForm().with("profiles", application.profiles(), List.of()).build();
+            return new ExportedForm().with("profiles", application.profiles(), List.of())
+                    .with("pipeline", application.pipeline(), false).build();
         }
     }
 
@@ -152,7 +156,7 @@ final class AccessMappers {
 
         @Override
         public Optional<Object> find(Caller caller, ObjectId id) {
-            return grants.get(caller, id.namespace(), Grantee.parse(id.name())).map(one -> form(one.grants()));
+            return grants.get(caller, id.selector(), Grantee.parse(id.name())).map(one -> form(one.grants()));
         }
 
         @Override
@@ -165,18 +169,18 @@ final class AccessMappers {
                 throw value.mistake(holder + " has no grant; to revoke all, remove the entry and use --prune");
             }
             InvalidArgumentException.checkRange("the number of grants", wanted.size(), 1, Grants.MAX_OF_A_HOLDER);
-            return new Desired(form(wanted), () -> grants.put(caller, id.namespace(), holder, wanted, null));
+            return new Desired(form(wanted), () -> grants.put(caller, id.selector(), holder, wanted, null));
         }
 
         @Override
         public void delete(Caller caller, ObjectId id) {
-            grants.put(caller, id.namespace(), Grantee.parse(id.name()), List.of(), null);
+            grants.put(caller, id.selector(), Grantee.parse(id.name()), List.of(), null);
         }
 
         @Override
         public Optional<String> accessTo(Set<String> namespaces, Caller caller, ObjectId id) {
             return namespaces.contains(id.ns())
-                    ? grants.get(caller, id.namespace(), Grantee.parse(id.name()))
+                    ? grants.get(caller, id.selector(), Grantee.parse(id.name()))
                             .map(one -> String.join(", ", form(one.grants())))
                     : Optional.empty();
         }

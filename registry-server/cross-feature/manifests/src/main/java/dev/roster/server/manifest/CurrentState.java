@@ -32,7 +32,7 @@ record CurrentState(Set<ObjectId> all, SortedMap<ObjectId, Object> forms, Map<Ob
                 .forEach(id -> mappers.apply(id.section()).find(caller, id).ifPresent(form -> {
                     state.forms.put(id, form);
                     Ownership.of(view, id).ifPresent(set -> state.owners.put(id, set));
-                    if (id.section().hasNamespace()) {
+                    if (id.section().hasNamespace() && !id.isOnPattern()) {
                         state.forms.put(id.sibling(Section.NAMESPACES), Map.of());
                     }
                 }));

@@ -1,6 +1,7 @@
 package dev.roster.server.manifest;
 
-import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespacePattern;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.manifest.Mistakes.Mistake;
 import dev.roster.server.security.UserName;
 import java.util.ArrayList;
@@ -67,10 +68,13 @@ final class Declarations {
     }
 
     private void namespace(YamlValue namespace) {
-        String ns = namespace.validated(() -> new NamespaceName(namespace.name())).value();
-        found.putIfAbsent(new ObjectId(Section.NAMESPACES, ns, ""), namespace);
+        String ns = namespace.validated(() -> NamespaceSelector.parse(namespace.name())).value();
+        boolean isPattern = NamespacePattern.isValid(ns);
+        if (!isPattern) {
+            found.putIfAbsent(new ObjectId(Section.NAMESPACES, ns, ""), namespace);
+        }
         forEach(namespace.entries(), field -> {
-            field.requireNameIn(FIELDS);
+            field.requireNameIn(isPattern ? List.of(Section.GRANTS.field) : FIELDS);
             Section section = IN_NAMESPACE.get(FIELDS.indexOf(field.name()));
             if (section.hasName()) {
                 forEach(field.entries(), entry -> add(new ObjectId(section, ns, entry.name()), entry));

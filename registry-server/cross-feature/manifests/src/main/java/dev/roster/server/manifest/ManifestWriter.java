@@ -25,7 +25,7 @@ final class ManifestWriter {
             Map<String, Object> document = new LinkedHashMap<>(Map.of("version", Declarations.FORMAT));
             Map<String, Object> sections = sections(ids, forms);
             document.putAll(ns.isEmpty() ? sections : Map.of("namespaces", Map.of(ns, sections)));
-            files.put(ns.isEmpty() ? "access.yaml" : "namespaces/" + ns + ".yaml", dump(document));
+            files.put(ns.isEmpty() ? "access.yaml" : "namespaces/" + ns.replace("*", "_any") + ".yaml", dump(document));
         });
         return new ManifestFiles(files);
     }

@@ -1,6 +1,8 @@
 package dev.roster.server.manifest;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespacePattern;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Grantee;
 import dev.roster.server.store.Key;
@@ -39,6 +41,15 @@ record ObjectId(Section section, String ns, String name) implements Comparable<O
         return new NamespaceName(ns);
     }
 
+    NamespaceSelector selector() {
+        return NamespaceSelector.parse(ns);
+    }
+
+    /** Whether these are grants on a pattern such as {@code pr-*}. */
+    boolean isOnPattern() {
+        return NamespacePattern.isValid(ns);
+    }
+
     /** Returns the only object of another kind in the same namespace. */
     ObjectId sibling(Section other) {
         return new ObjectId(other, ns, "");
@@ -50,7 +61,7 @@ record ObjectId(Section section, String ns, String name) implements Comparable<O
 
     /** Returns where a caller must be an admin to see or declare it. */
     AccessScope scope() {
-        return section.hasNamespace() ? AccessScope.of(namespace()) : AccessScope.EVERYWHERE;
+        return section.hasNamespace() && !isOnPattern() ? AccessScope.of(namespace()) : AccessScope.EVERYWHERE;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.roster.server.admission;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespacePattern;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
@@ -158,9 +159,10 @@ public final class AdmissionPipeline {
                 throw new UnauthenticatedException("Valid credentials are needed");
             }
             String name = call.namespace();
-            if (name != null) {
+            // Grants on a pattern are managed by global admins.
+            if (name != null && !(role == Role.ADMIN && NamespacePattern.isValid(name))) {
                 caller.requireSomewhere(role, namespace == null ? new NamespaceName(name) : namespace, null);
-            } else if (call.policy().roleCheck() == Call.RoleCheck.REQUIRED
+            } else if (name != null || call.policy().roleCheck() == Call.RoleCheck.REQUIRED
                     || !caller.rights().highest().includes(role)) {
                 caller.require(role, AccessScope.EVERYWHERE);
             }

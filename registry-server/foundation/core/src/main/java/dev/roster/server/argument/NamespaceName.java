@@ -6,7 +6,7 @@ package dev.roster.server.argument;
  *
  * @param value the name; upper case is rejected, not folded, so that each name has one spelling
  */
-public record NamespaceName(String value) implements Comparable<NamespaceName> {
+public record NamespaceName(String value) implements NamespaceSelector {
 
     private static final NameForm FORM = NameForm.ofLowerCase("-", 63);
 
@@ -26,8 +26,8 @@ public record NamespaceName(String value) implements Comparable<NamespaceName> {
     }
 
     @Override
-    public int compareTo(NamespaceName other) {
-        return value.compareTo(other.value);
+    public boolean covers(NamespaceSelector other) {
+        return equals(other);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.roster.server.environment;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespacePattern;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -79,6 +80,12 @@ public record Environment(NamespaceName name, int order, boolean production, @Nu
     /** Returns the stored records by name, also those of deleted environments. */
     public static List<Environment> all(ReadView view) {
         return view.read(ALL, Integer.MAX_VALUE).keys().stream().map(Environment::read).toList();
+    }
+
+    /** Returns the production environments whose names a pattern covers. */
+    public static List<NamespaceName> production(ReadView view, NamespacePattern pattern) {
+        return view.read(KeyRange.prefix(PREFIX + pattern.prefix()), Integer.MAX_VALUE).keys().stream()
+                .map(Environment::read).filter(Environment::production).map(Environment::name).toList();
     }
 
     /** Also answers for a namespace that has content and no record yet, as during an upgrade. */

@@ -32,7 +32,7 @@ public abstract sealed class AccessException extends ReportedException {
 
         /** Denies access, stating which role is missing and who can grant it, without naming users. */
         static ForbiddenException of(Role needed, AccessScope place, Rights held) {
-            if (held.granted().isEmpty() && held.limit() == null) {
+            if (held.isOnlyARole()) {
                 return new ForbiddenException(
                         "role " + needed.label() + " is needed, the caller has role " + held.everywhere().label());
             }

@@ -18,11 +18,13 @@ import java.util.stream.Stream;
  *
  * @param name also the name of its service and its configuration
  * @param profiles its Spring profiles, whose items it may also read
+ * @param pipeline whether it is a pipeline's, which has only its grants and counts as no application
  * @param createdBy who created it
  * @param createdAt when, by the receiving member's clock
  * @param revision store revision of its last change
  */
-public record Application(ApplicationName name, List<String> profiles, String createdBy, Instant createdAt,
+public record Application(ApplicationName name, List<String> profiles, boolean pipeline, String createdBy,
+        Instant createdAt,
         long revision) {
 
     /** Maximum number of profiles of one application. */
@@ -35,6 +37,9 @@ public record Application(ApplicationName name, List<String> profiles, String cr
     /** Rejects profiles invalid in item names with {@link InvalidArgumentException}, field {@code profiles}. */
     public Application {
         profiles = List.copyOf(profiles);
+        if (pipeline && (!name.namespace().equals(NamespaceName.DEFAULT) || !profiles.isEmpty())) {
+            throw new InvalidArgumentException("pipeline", name, "an account in namespace default, without profiles");
+        }
         if (profiles.size() > MAX_PROFILES) {
             throw new InvalidArgumentException("profiles", profiles.size() + " profiles", "at most " + MAX_PROFILES);
         }
@@ -48,7 +53,7 @@ public record Application(ApplicationName name, List<String> profiles, String cr
 
     /** Returns whether a namespace has an application identity of this name, which may be any text. */
     public static boolean exists(ReadView view, NamespaceName namespace, String name) {
-        return view.find(StoredApplication.key(namespace, name)).isPresent();
+        return find(view, namespace, name).isPresent();
     }
 
     /**
@@ -56,6 +61,9 @@ public record Application(ApplicationName name, List<String> profiles, String cr
      * configuration that Spring Boot loads and its feature flags, and use the coordination keys named after it.
      */
     List<Grant> ownGrants() {
+        if (pipeline) {
+            return List.of();
+        }
         String own = name.name();
         List<Grant> grants = new ArrayList<>(List.of(new Grant(Role.APPLICATION, Kind.SERVICES, own),
                 new Grant(Role.READER, Kind.SERVICES, null), new Grant(Role.APPLICATION, Kind.KEYS, own),
@@ -73,7 +81,7 @@ public record Application(ApplicationName name, List<String> profiles, String cr
     /** Returns the application identity of a name, which may be any text. */
     public static Optional<Application> find(ReadView view, NamespaceName namespace, String name) {
         return view.find(StoredApplication.key(namespace, name))
-                .map(stored -> StoredApplication.of(stored).application());
+                .map(stored -> StoredApplication.of(stored).application()).filter(found -> !found.pipeline);
     }
 
     /** Returns whether an item is named for this application and one of its profiles. */
@@ -85,6 +93,7 @@ public record Application(ApplicationName name, List<String> profiles, String cr
     /** Returns the names of a namespace's applications. */
     public static Set<String> names(ReadView view, NamespaceName namespace) {
         return view.read(StoredApplication.all(namespace), Integer.MAX_VALUE).keys().stream()
-                .map(stored -> StoredApplication.of(stored).application().name().name()).collect(Collectors.toSet());
+                .map(stored -> StoredApplication.of(stored).application()).filter(found -> !found.pipeline)
+                .map(found -> found.name.name()).collect(Collectors.toSet());
     }
 }

@@ -2,6 +2,7 @@ package dev.roster.server.security;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.security.AccessException.AccessConflictException;
 import dev.roster.server.security.AccessException.ApplicationNotFoundException;
 import dev.roster.server.security.AccessException.ForbiddenException;
@@ -28,9 +29,13 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +47,8 @@ public final class Applications {
     /** The longest period for which token renewal can be allowed. */
     static final Duration MAX_RENEWABLE = Duration.ofDays(3660);
 
+    /** Limit (Security): Namespaces and patterns in the request for a pipeline's token. */
+    static final int MAX_GRANTED_AT_ONCE = 100;
     private static final Duration DEFAULT_RENEWABLE = Duration.ofDays(3 * 365);
 
     /** The nominal role of an application token; its actual rights come from the application. */
@@ -88,12 +95,18 @@ public final class Applications {
      * @param profiles its profiles; null keeps the current ones (none for a new application)
      */
     public Application put(Caller caller, ApplicationName name, @Nullable List<String> profiles) {
-        caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
+        return put(caller, name, profiles, false);
+    }
+
+    /** Creates or updates the account of an application or a pipeline. Neither can become the other. */
+    public Application put(Caller caller, ApplicationName name, @Nullable List<String> profiles, boolean pipeline) {
+        caller.require(Role.ADMIN, pipeline ? AccessScope.EVERYWHERE : AccessScope.of(name.namespace()));
         return OptimisticChange.byThePresent(store, view -> {
             StoredApplication stored = StoredApplication.find(view, name).orElse(null);
             Application present = stored == null ? null : stored.application();
+            requireKind(present, pipeline);
             List<String> before = present == null ? List.of() : present.profiles();
-            Application next = new Application(name, Objects.requireNonNullElse(profiles, before),
+            Application next = new Application(name, Objects.requireNonNullElse(profiles, before), pipeline,
                     present == null ? caller.name() : present.createdBy(),
                     present == null ? clock.instant() : present.createdAt(), 0);
             AuditContext.note("application " + name, present == null ? "none" : "profiles " + before,
@@ -103,11 +116,18 @@ public final class Applications {
             TxnResult result = Outcome.await(store
                     .commit(Txn.when(List.of(unchanged), StoredApplication.put(next), StoredGrants.change())));
             return result.succeeded()
-                    ? Optional.of(new Application(name, next.profiles(), next.createdBy(), next.createdAt(),
+                    ? Optional.of(new Application(name, next.profiles(), pipeline, next.createdBy(), next.createdAt(),
                             result.revision().value()))
                     : Optional.empty();
         }).orElseThrow(
                 () -> new AccessConflictException("application " + name + " is being changed concurrently, try again"));
+    }
+
+    private static void requireKind(@Nullable Application present, boolean pipeline) {
+        if (present != null && present.pipeline() != pipeline) {
+            throw new AccessConflictException(present.name() + " is the account of "
+                    + (pipeline ? "an application" : "a pipeline") + "; choose another name");
+        }
     }
 
     /**
@@ -162,14 +182,95 @@ public final class Applications {
         if (renewable.isNegative() || renewable.compareTo(MAX_RENEWABLE) > 0) {
             throw new InvalidArgumentException("renewableFor", renewable, "0 to 3,660 days (P3660D)");
         }
-        if (StoredApplication.find(Outcome.await(store.linearizableView()), name).isEmpty()) {
-            throw new ApplicationNotFoundException(name);
-        }
+        ReadView view = Outcome.await(store.linearizableView());
+        requireNoEscalation(caller, view, StoredApplication.find(view, name)
+                .orElseThrow(() -> new ApplicationNotFoundException(name)).application());
         Instant now = clock.instant();
         TokenScope scope = new TokenScope(name, Collections.emptySortedMap(),
                 renewable.isZero() ? null : now.plus(renewable), null, null);
         return make(caller.name(), Tokens.checkDescription(description), now,
                 now.plus(Tokens.checkTtl(ttl)), right, scope, List.of());
+    }
+
+    /**
+     * A token has all grants of its account. The admin of another namespace who grants one trusts the admins of the
+     * account's namespace, but not those of a pattern.
+     */
+    private static void requireNoEscalation(Caller caller, ReadView view, Application application) {
+        ApplicationName name = application.name();
+        Map<NamespaceSelector, List<Grant>> granted = StoredGrants.of(view, Grantee.of(name)).stream()
+                .collect(Collectors.toMap(StoredGrants::namespace, StoredGrants::grants));
+        Rights rights = Rights.of(Role.NONE, granted);
+        if (application.pipeline() || rights.hasPatterns()) {
+            caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        } else if (caller.rights().administerByPattern(name.namespace())
+                && (rights.highest() == Role.ADMIN || !caller.rights().include(rights))) {
+            throw ForbiddenException.ofGiving(
+                    name + " is an admin, or has grants that the caller lacks; ask an admin of its namespace");
+        }
+    }
+
+    /**
+     * Issues a token for a pipeline, and creates its account with the grants if it has no valid token yet. Otherwise
+     * the grants must be none or the present ones, so that no token in use gains or loses a right unnoticed.
+     */
+    public Issued issueForPipeline(Caller caller, String pipeline, SortedMap<NamespaceSelector, List<Grant>> grants,
+            @Nullable String description, @Nullable Duration ttl, SecretsRight secrets) {
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        if (caller.means() == Caller.Means.NONE) {
+            throw new AccessConflictException("security is disabled, so no token is needed");
+        }
+        ApplicationName name = new ApplicationName(NamespaceName.DEFAULT, pipeline);
+        Grantee holder = Grantee.of(name);
+        secrets.checkSize();
+        InvalidArgumentException.checkRange("grants", grants.size(), 0, MAX_GRANTED_AT_ONCE);
+        grants.values().forEach(Grants::checkCount);
+        Instant now = clock.instant();
+        TokenSecret secret = TokenSecret.random(random);
+        Token token = new Token(secret.id(), caller.name(), ROLE, Tokens.checkDescription(description), now,
+                now.plus(Tokens.checkTtl(ttl)), secrets,
+                new TokenScope(name, Collections.emptySortedMap(), null, null, null));
+        ReadView view = Outcome.await(store.linearizableView());
+        Application present = StoredApplication.find(view, name).map(StoredApplication::application).orElse(null);
+        requireKind(present, true);
+        if (grants.values().stream().anyMatch(List::isEmpty) || (present == null && grants.isEmpty())) {
+            throw new InvalidArgumentException("grants", null, "at least one, such as reader in staging");
+        }
+        Map<NamespaceSelector, List<Grant>> before = StoredGrants.of(view, holder).stream()
+                .collect(
+                        Collectors.toMap(StoredGrants::namespace, StoredGrants::grants, (one, _) -> one, TreeMap::new));
+        List<Operation> operations = new ArrayList<>();
+        if (!grants.isEmpty() && !Rights.of(Role.NONE, before).equals(Rights.of(Role.NONE, grants))) {
+            if (tokens(view, name).stream().anyMatch(one -> one.expiresAt().isAfter(now))) {
+                throw new AccessConflictException(
+                        "the pipeline " + pipeline + " has tokens with other grants, " + before
+                                + ": ask for none to get the same, change the grants of " + holder
+                                + ", or choose another name");
+            }
+            AuditContext.note("grants of " + holder, before.toString(), grants.toString());
+            before.keySet().stream().filter(where -> !grants.containsKey(where)).forEach(
+                    where -> operations.add(new DeleteKeys(StoredGrants.key(holder, where)).withoutPrevious()));
+            grants.forEach((where, some) -> operations
+                    .add(new StoredGrants(holder, where, some, caller.name(), now, 0).put()));
+            operations.add(StoredGrants.change());
+        }
+        // A token is valid only if it is younger than its account.
+        if (present == null) {
+            put(caller, name, null, true);
+        }
+        return TokenTable.add(store, secret, token, List.of(Compare.exists(holder.key()), new Compare(holder.grants(),
+                Compare.Field.MODIFIED, Compare.Relation.LESS, view.revision().value() + 1, null)), operations);
+    }
+
+    private static List<Token> tokens(ReadView view, ApplicationName name) {
+        List<Token> found = new ArrayList<>();
+        TokenTable.scan(view, StoredToken.ALL, stored -> {
+            if (name.equals(stored.token().scope().application())) {
+                found.add(stored.token());
+            }
+            return true;
+        });
+        return found;
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.roster.server.security;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.security.ExternalIdentity.Origin;
 import dev.roster.server.store.KeyRange;
 import java.util.Collection;
 import java.util.List;
@@ -78,7 +79,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
 
     /** Returns whether the caller may do everything that another may. */
     boolean mayDoAllOf(Caller other) {
-        return rights.include(other.rights) && secrets.includes(other.secrets);
+        return rights.include(other.rights) && !rights.excludeMoreThan(other.rights) && secrets.includes(other.secrets);
     }
 
     /**

@@ -130,11 +130,11 @@ public final class CallerResolver {
         return caller;
     }
 
-    private static Caller caller(Token token, String user, Held held, String address) {
+    private Caller caller(Token token, String user, Held held, String address) {
         SecretsRight gives = held.rights().allow(Role.ADMIN, AccessScope.EVERYWHERE)
                 ? SecretsRight.EVERYWHERE
                 : held.secrets();
-        return new Caller(user, held.rights().within(token.scope().limit(token.role())), Caller.Means.TOKEN,
+        return new Caller(user, resolver.within(held.rights(), token), Caller.Means.TOKEN,
                 address, token.id(), token.secrets().within(gives), 0);
     }
 }

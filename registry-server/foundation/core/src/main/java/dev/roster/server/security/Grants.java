@@ -2,7 +2,9 @@ package dev.roster.server.security;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.security.AccessException.AccessConflictException;
+import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.HolderNotFoundException;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.CommandResult.TxnResult;
@@ -56,13 +58,13 @@ public final class Grants {
      * A grantee's grants in a namespace.
      *
      * @param holder the grantee
-     * @param namespace the namespace
+     * @param namespace the namespace or pattern
      * @param grants the grants; empty if they were revoked
      * @param by who last changed them
      * @param at when, by the receiving member's clock
      * @param revision store revision of that change
      */
-    public record Granted(Grantee holder, NamespaceName namespace, List<Grant> grants, String by, Instant at,
+    public record Granted(Grantee holder, NamespaceSelector namespace, List<Grant> grants, String by, Instant at,
             long revision) {
         public Granted {
             grants = List.copyOf(grants);
@@ -75,29 +77,43 @@ public final class Grants {
     }
 
     /**
-     * Lists the grantees of a namespace with their grants.
+     * Lists the grantees of a namespace with their grants, also those on the patterns that apply in it.
      *
      * @param limit most holders wanted, 1 or more
      * @param from the position, null for the first page
      */
-    public Slice<Granted> list(Caller caller, NamespaceName namespace, int limit, @Nullable Position from) {
-        caller.require(Role.ADMIN, AccessScope.of(namespace));
+    public Slice<Granted> list(Caller caller, NamespaceSelector namespace, int limit, @Nullable Position from) {
+        requireAdmin(caller, namespace);
         ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
         KeyRange range = from == null
                 ? StoredGrants.ALL
-                : StoredGrants.ALL.after(StoredGrants.key(Grantee.parse(from.after()), namespace));
+                : StoredGrants.ALL.after(Key.of(StoredGrants.PREFIX + from.after()));
         List<Granted> found = new ArrayList<>();
         boolean more = true;
         while (more && found.size() <= limit) {
             KeysRead read = view.read(range, READ_AT_ONCE);
-            read.keys().stream().filter(entry -> entry.key().utf8().endsWith("/" + namespace))
+            read.keys().stream().filter(entry -> StoredGrants.applies(view, entry, namespace))
                     .map(entry -> Granted.of(StoredGrants.of(entry))).forEach(found::add);
             more = read.more();
             range = more ? range.after(read.keys().getLast().key()) : range;
         }
         boolean cut = found.size() > limit;
         List<Granted> items = cut ? found.subList(0, limit) : found;
-        return new Slice<>(view.revision().value(), items, cut ? items.getLast().holder().toString() : null);
+        return new Slice<>(view.revision().value(), items,
+                cut ? items.getLast().holder() + "/" + items.getLast().namespace() : null);
+    }
+
+    private static void requireAdmin(Caller caller, NamespaceSelector where) {
+        caller.require(Role.ADMIN,
+                where instanceof NamespaceName namespace ? AccessScope.of(namespace) : AccessScope.EVERYWHERE);
+    }
+
+    static void checkCount(List<Grant> grants) {
+        if (grants.size() > MAX_OF_A_HOLDER) {
+            throw new InvalidArgumentException("grants", grants.size() + " grants",
+                    "at most " + MAX_OF_A_HOLDER + "; a prefix such as orders-* stands for many names,"
+                            + " and a grant on all kinds counts as four");
+        }
     }
 
     /**
@@ -134,25 +150,21 @@ public final class Grants {
     }
 
     /** Returns a grantee's grants in a namespace; empty if there are none. */
-    public Optional<Granted> get(Caller caller, NamespaceName namespace, Grantee holder) {
-        caller.require(Role.ADMIN, AccessScope.of(namespace));
+    public Optional<Granted> get(Caller caller, NamespaceSelector namespace, Grantee holder) {
+        requireAdmin(caller, namespace);
         return store.view().find(StoredGrants.key(holder, namespace)).map(StoredGrants::of).map(Granted::of);
     }
 
     /**
-     * Replaces a grantee's grants in a namespace.
+     * Replaces a grantee's grants in a namespace, or on a pattern.
      *
      * @param grants the complete list, at most {@value #MAX_OF_A_HOLDER}; empty revokes all
      * @param seen the expected revision, 0 if there were no grants; null for an unconditional write
      */
-    public Granted put(Caller caller, NamespaceName namespace, Grantee holder, List<Grant> grants,
+    public Granted put(Caller caller, NamespaceSelector namespace, Grantee holder, List<Grant> grants,
             @Nullable Long seen) {
-        caller.require(Role.ADMIN, AccessScope.of(namespace));
-        if (grants.size() > MAX_OF_A_HOLDER) {
-            throw new InvalidArgumentException("grants", grants.size() + " grants",
-                    "at most " + MAX_OF_A_HOLDER + "; a prefix such as orders-* stands for many names,"
-                            + " and a grant on all kinds counts as four");
-        }
+        requireAdmin(caller, namespace);
+        checkCount(grants);
         Key key = StoredGrants.key(holder, namespace);
         return OptimisticChange.byThePresent(store, view -> {
             if (!grants.isEmpty() && view.find(holder.key()).isEmpty()) {
@@ -167,6 +179,12 @@ public final class Grants {
             if (present == null && !grants.isEmpty() && view.count(holder.grants()) >= MAX_NAMESPACES) {
                 throw new AccessConflictException(holder + " has grants in " + MAX_NAMESPACES
                         + " namespaces, which is the limit: revoke some, use a group, or give a role everywhere");
+            }
+            // Such an admin would be free of the limits of the pattern.
+            if (namespace instanceof NamespaceName name && caller.rights().administerByPattern(name)
+                    && grants.contains(new Grant(Role.ADMIN))
+                    && (present == null || !StoredGrants.of(present).grants().contains(new Grant(Role.ADMIN)))) {
+                throw ForbiddenException.ofGiving("an admin by a pattern cannot grant the role admin");
             }
             StoredGrants next = new StoredGrants(holder, namespace, grants, caller.name(), clock.instant(), 0);
             AuditContext.note("grants of " + holder + " in " + namespace,
@@ -234,13 +252,17 @@ public final class Grants {
                     needed, "as every application has for what is its own");
         });
         scan(view, StoredGrants.ALL, limit, found, entry -> {
-            if (entry.key().utf8().endsWith("/" + namespace)) {
+            if (StoredGrants.applies(view, entry, namespace)) {
                 StoredGrants stored = StoredGrants.of(entry);
                 stored.grants().stream()
                         .filter(grant -> new GrantSet(List.of(grant),
                                 other -> ApplicationItems.isApplication(view, namespace, other))
                                 .on(place.kind(), name).includes(needed))
-                        .findFirst().ifPresent(grant -> found.add(new Allowed(stored.holder(), grant.toString())));
+                        .findFirst()
+                        .ifPresent(grant -> found.add(new Allowed(stored.holder(),
+                                stored.namespace().equals(namespace)
+                                        ? grant.toString()
+                                        : Rights.reason(grant, stored.namespace()))));
             }
         });
         return found;

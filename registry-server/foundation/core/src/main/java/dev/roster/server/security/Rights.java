@@ -1,8 +1,11 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespacePattern;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Store;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -10,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -20,17 +24,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param everywhere the global role; {@link Role#NONE} for a caller with only grants
  * @param granted additional grants by namespace
+ * @param patterns additional grants by pattern
  * @param limit the upper bound set by a token, null for other credentials
  * @param groups for each role or grant held only through a group, that group, keyed by {@linkplain #reason text}
  */
-public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted, @Nullable Rights limit,
+public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted, PatternGrants patterns,
+        @Nullable Rights limit,
         Map<String, UserName> groups) {
 
     private static final Map<Role, Rights> BY_ROLE = new EnumMap<>(Role.class);
 
     static {
         for (Role role : Role.values()) {
-            BY_ROLE.put(role, new Rights(role, Collections.emptySortedMap(), null, Map.of()));
+            BY_ROLE.put(role, new Rights(role, Collections.emptySortedMap(), PatternGrants.NONE, null, Map.of()));
         }
     }
 
@@ -45,26 +51,65 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     }
 
     /** Returns the rights of a global role plus grants. */
-    public static Rights of(Role everywhere, Map<NamespaceName, ? extends Collection<Grant>> granted) {
+    public static Rights of(Role everywhere, Map<? extends NamespaceSelector, ? extends Collection<Grant>> granted) {
         return of(everywhere, granted, (_, _) -> false);
     }
 
     /** @param isApplication recognizes a namespace's applications */
-    static Rights of(Role everywhere, Map<NamespaceName, ? extends Collection<Grant>> granted,
+    static Rights of(Role everywhere, Map<? extends NamespaceSelector, ? extends Collection<Grant>> granted,
             BiPredicate<NamespaceName, String> isApplication) {
         if (granted.isEmpty()) {
             return of(everywhere);
         }
         SortedMap<NamespaceName, GrantSet> sets = new TreeMap<>();
-        granted.forEach(
-                (namespace, grants) -> sets.put(namespace,
-                        new GrantSet(grants, name -> isApplication.test(namespace, name))));
-        return new Rights(everywhere, sets, null, Map.of());
+        SortedMap<NamespacePattern, GrantSet> patterns = new TreeMap<>();
+        granted.forEach((selector, grants) -> {
+            switch (selector) {
+                case NamespaceName namespace ->
+                    sets.put(namespace, new GrantSet(grants, name -> isApplication.test(namespace, name)));
+                case NamespacePattern pattern -> patterns.put(pattern, new GrantSet(grants));
+            }
+        });
+        return new Rights(everywhere, sets,
+                patterns.isEmpty() ? PatternGrants.NONE : new PatternGrants(patterns, null, Set.of()), null, Map.of());
+    }
+
+    /** Returns a copy whose patterns apply, wherever a store knows no production environment. */
+    Rights decidedBy(Store store) {
+        return hasPatterns()
+                ? new Rights(everywhere, granted, patterns.decidedBy(store),
+                        limit == null ? null : limit.decidedBy(store), groups)
+                : this;
+    }
+
+    boolean hasPatterns() {
+        return !patterns.sets().isEmpty() || (limit != null && limit.hasPatterns());
+    }
+
+    /** Returns whether an environment that the patterns of earlier rights covered has become production. */
+    boolean excludeMoreThan(Rights earlier) {
+        return patterns.excludeMoreThan(earlier.patterns)
+                || (limit != null && earlier.limit != null && limit.excludeMoreThan(earlier.limit));
+    }
+
+    /** Returns whether a namespace is administered, and only through a pattern. */
+    boolean administerByPattern(NamespaceName namespace) {
+        AccessScope scope = AccessScope.of(namespace);
+        return allow(Role.ADMIN, scope) && !withoutPatterns().allow(Role.ADMIN, scope);
+    }
+
+    private Rights withoutPatterns() {
+        return new Rights(everywhere, granted, PatternGrants.NONE, limit == null ? null : limit.withoutPatterns(),
+                groups);
+    }
+
+    private @Nullable GrantSet in(NamespaceName namespace) {
+        return patterns.in(namespace, granted.get(namespace));
     }
 
     /** Returns a copy that attributes rights to groups. */
     Rights by(Map<String, UserName> groups) {
-        return groups.isEmpty() ? this : new Rights(everywhere, granted, limit, groups);
+        return groups.isEmpty() ? this : new Rights(everywhere, granted, patterns, limit, groups);
     }
 
     /** Returns how the audit log names a global role. */
@@ -73,7 +118,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     }
 
     /** Returns how the audit log names a grant, such as {@code editor items/orders-* in shop}. */
-    static String reason(Grant grant, NamespaceName namespace) {
+    static String reason(Grant grant, NamespaceSelector namespace) {
         return grant + " in " + namespace;
     }
 
@@ -86,32 +131,39 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
             return List.of(withGroup(reason(everywhere)));
         }
         NamespaceName namespace = place.namespace();
-        GrantSet grants = namespace == null ? null : granted.get(namespace);
+        GrantSet grants = namespace == null ? null : in(namespace);
         if (namespace == null || grants == null) {
             return List.of();
         }
         return grants.giving(needed, place.kind(), place.name())
-                .map(grant -> List.of(withGroup(reason(grant, namespace)))).orElse(List.of());
+                .map(grant -> List.of(source(grant, namespace))).orElse(List.of());
     }
 
     /** Returns the roles or grants that allow access to resources of a kind. */
     List<String> reasonsSomewhere(Role needed, NamespaceName namespace, @Nullable Kind kind) {
-        GrantSet grants = granted.get(namespace);
+        GrantSet grants = in(namespace);
         if (everywhere.includes(needed) || grants == null) {
             return reasons(needed, AccessScope.EVERYWHERE);
         }
         return grants.grants().stream()
                 .filter(grant -> grant.role().includes(needed)
                         && (kind == null || grant.kind() == null || grant.kind() == kind))
-                .map(grant -> withGroup(reason(grant, namespace))).toList();
+                .map(grant -> source(grant, namespace)).toList();
     }
 
     /** Returns the role or grants that allow access to a key range. */
     List<String> reasonsForKeys(Role needed, NamespaceName namespace, KeyRange range) {
-        GrantSet grants = granted.get(namespace);
+        GrantSet grants = in(namespace);
         return everywhere.includes(needed) || grants == null
                 ? reasons(needed, AccessScope.EVERYWHERE)
-                : grants.givingKeys(needed, range).map(grant -> withGroup(reason(grant, namespace))).toList();
+                : grants.givingKeys(needed, range).map(grant -> source(grant, namespace)).toList();
+    }
+
+    /** Names the namespace or the pattern on which a grant was given. */
+    private String source(Grant grant, NamespaceName namespace) {
+        return withGroup(reason(grant, patterns.applying(namespace).stream()
+                .filter(pattern -> Objects.requireNonNull(patterns.sets().get(pattern)).grants().contains(grant))
+                .<NamespaceSelector>map(pattern -> pattern).findFirst().orElse(namespace)));
     }
 
     private String withGroup(String reason) {
@@ -121,10 +173,14 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
 
     /** Returns the intersection of these rights and a token's limit. */
     Rights within(Rights most) {
-        if (granted.isEmpty() && most.granted.isEmpty() && limit == null && most.limit == null) {
+        if (isOnlyARole() && most.isOnlyARole()) {
             return most.everywhere.includes(everywhere) ? this : most;
         }
-        return new Rights(everywhere, granted, limit == null ? most : limit.within(most), groups);
+        return new Rights(everywhere, granted, patterns, limit == null ? most : limit.within(most), groups);
+    }
+
+    boolean isOnlyARole() {
+        return granted.isEmpty() && patterns.sets().isEmpty() && limit == null;
     }
 
     /** Returns whether a role is held in a scope. */
@@ -135,7 +191,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         if (everywhere.includes(needed)) {
             return true;
         }
-        GrantSet grants = place.namespace() == null ? null : granted.get(place.namespace());
+        GrantSet grants = place.namespace() == null ? null : in(place.namespace());
         return grants != null && grants.on(place.kind(), place.name()).includes(needed);
     }
 
@@ -145,13 +201,14 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
      */
     Optional<String> onCall(AccessScope item) {
         NamespaceName namespace = Objects.requireNonNull(item.namespace());
-        Optional<String> own = Optional.ofNullable(granted.get(namespace))
+        Optional<String> own = Optional.ofNullable(in(namespace))
                 .flatMap(grants -> grants.onCall(Objects.requireNonNull(item.name())))
-                .map(grant -> withGroup(reason(grant, namespace)));
+                .map(grant -> source(grant, namespace));
         if (limit == null) {
             return own;
         }
-        boolean admin = new Rights(everywhere, granted, null, groups).allow(Role.ADMIN, AccessScope.of(namespace));
+        boolean admin = new Rights(everywhere, granted, patterns, null, groups).allow(Role.ADMIN,
+                AccessScope.of(namespace));
         Optional<String> ofToken = limit.onCall(item);
         return own.filter(_ -> ofToken.isPresent() || limit.allow(Role.EDITOR, item))
                 .or(() -> ofToken.filter(_ -> admin));
@@ -166,7 +223,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         if (limit != null && !limit.allowSomewhere(needed, namespace, kind)) {
             return false;
         }
-        GrantSet grants = granted.get(namespace);
+        GrantSet grants = in(namespace);
         return everywhere.includes(needed) || (grants != null && grants.onAny(kind).includes(needed));
     }
 
@@ -185,14 +242,22 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     }
 
     private GrantedKeyRanges grantedKeys(Role needed, NamespaceName namespace) {
-        GrantSet grants = granted.get(namespace);
+        GrantSet grants = in(namespace);
         return grants == null ? GrantedKeyRanges.NONE : grants.keys(needed);
+    }
+
+    /** Returns the grants on namespaces and on patterns. */
+    public SortedMap<NamespaceSelector, GrantSet> all() {
+        SortedMap<NamespaceSelector, GrantSet> all = new TreeMap<>();
+        all.putAll(patterns.sets());
+        all.putAll(granted);
+        return all;
     }
 
     /** Returns the highest role held anywhere. It does not imply access to any particular scope. */
     public Role highest() {
         Role highest = everywhere;
-        for (GrantSet grants : granted.values()) {
+        for (GrantSet grants : patterns.sets().isEmpty() ? granted.values() : all().values()) {
             Role one = grants.onAny(null);
             highest = highest.includes(one) ? highest : one;
         }
@@ -214,12 +279,14 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     /** The others have the intersection of their rights and their limit, so including either is enough. */
     private boolean includeWithoutLimit(Rights others) {
         boolean all = everywhere.includes(others.everywhere)
-                && others.granted.entrySet().stream().allMatch(entry -> covers(entry.getKey(), entry.getValue()));
+                && others.all().entrySet().stream().allMatch(entry -> covers(entry.getKey(), entry.getValue()));
         return all || (others.limit != null && includeWithoutLimit(others.limit));
     }
 
-    private boolean covers(NamespaceName namespace, GrantSet other) {
-        GrantSet own = granted.get(namespace);
+    private boolean covers(NamespaceSelector selector, GrantSet other) {
+        GrantSet own = selector instanceof NamespaceName namespace
+                ? in(namespace)
+                : new GrantSet(patterns.covering(selector).toList());
         return everywhere.includes(other.onAny(null)) || (own != null && own.includes(other));
     }
 }

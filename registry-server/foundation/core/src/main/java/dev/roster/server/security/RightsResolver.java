@@ -1,6 +1,7 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
@@ -47,7 +48,7 @@ final class RightsResolver {
     /** Returns what a user may do. */
     Held of(ReadView view, User user) {
         Held held = find(view, new Question(Grantee.of(user.name()), user.role()), () -> {
-            Map<NamespaceName, List<Grant>> granted = new TreeMap<>();
+            Map<NamespaceSelector, List<Grant>> granted = new TreeMap<>();
             add(view, Grantee.of(user.name()), granted, (_, _) -> {});
             return withGroups(view, StoredGroup.of(view, user.name()), user.role(), granted);
         });
@@ -65,7 +66,7 @@ final class RightsResolver {
     }
 
     private Held withGroups(ReadView view, List<Group> groups, Role own,
-            Map<NamespaceName, List<Grant>> granted) {
+            Map<NamespaceSelector, List<Grant>> granted) {
         Role everywhere = own;
         Map<String, UserName> givers = new HashMap<>();
         for (Group group : groups) {
@@ -80,11 +81,18 @@ final class RightsResolver {
                 groups.stream().map(Group::secrets).reduce(SecretsRight.NONE, SecretsRight::and));
     }
 
+    /** Returns what is left of some rights within a token's limit. */
+    Rights within(Rights rights, Token token) {
+        return rights.within(token.scope().limit(token.role()).decidedBy(store));
+    }
+
     /** Returns what an application may do. */
     Rights of(ReadView view, Application application) {
         return find(view, new Question(Grantee.of(application.name()), Role.NONE), () -> {
-            Map<NamespaceName, List<Grant>> granted = new TreeMap<>();
-            granted.put(application.name().namespace(), application.ownGrants());
+            Map<NamespaceSelector, List<Grant>> granted = new TreeMap<>();
+            if (!application.pipeline()) {
+                granted.put(application.name().namespace(), application.ownGrants());
+            }
             add(view, Grantee.of(application.name()), granted, (_, _) -> {});
             return new Held(Rights.of(Role.NONE, granted, this::isApplication), SecretsRight.NONE);
         }).rights;
@@ -104,12 +112,14 @@ final class RightsResolver {
             }
             known.put(question, present);
         }
-        return present.held;
+        return present.held.rights.hasPatterns()
+                ? new Held(present.held.rights.decidedBy(store), present.held.secrets)
+                : present.held;
     }
 
     /** Adds a grantee's grants, and reports those that are new. */
-    private static void add(ReadView view, Grantee holder, Map<NamespaceName, List<Grant>> granted,
-            BiConsumer<NamespaceName, Grant> news) {
+    private static void add(ReadView view, Grantee holder, Map<NamespaceSelector, List<Grant>> granted,
+            BiConsumer<NamespaceSelector, Grant> news) {
         for (StoredGrants stored : StoredGrants.of(view, holder)) {
             List<Grant> all = new ArrayList<>(granted.getOrDefault(stored.namespace(), List.of()));
             for (Grant grant : stored.grants()) {

@@ -22,6 +22,8 @@ record StoredApplication(Application application, Revision created, Revision mod
 
     private static final String PREFIX = "security/application/";
     private static final int VERSION = 1;
+    /** The same fields, for a pipeline's account. An earlier release would give it an application's rights. */
+    private static final int PIPELINE = 2;
 
     static KeyRange all(NamespaceName namespace) {
         return KeyRange.prefix(PREFIX + namespace + ':');
@@ -40,16 +42,19 @@ record StoredApplication(Application application, Revision created, Revision mod
     }
 
     static StoredApplication of(KeyValue entry) {
-        ValueReader reader = new ValueReader(entry.value(), VERSION);
+        ValueReader reader = new ValueReader(entry.value(), PIPELINE);
         Application application = new Application(
                 ApplicationName.parse(entry.key().utf8().substring(PREFIX.length())), reader.texts("profiles"),
+                reader.version() == PIPELINE,
                 reader.text("createdBy"), reader.instant("createdAt"), entry.modified().value());
         reader.end();
         return new StoredApplication(application, entry.created(), entry.modified());
     }
 
     static PutKey put(Application application) {
-        return new PutKey(key(application.name()), new ValueWriter(VERSION).texts(application.profiles())
-                .text(application.createdBy()).instant(application.createdAt()).toValue()).withoutPrevious();
+        return new PutKey(key(application.name()),
+                new ValueWriter(application.pipeline() ? PIPELINE : VERSION).texts(application.profiles())
+                        .text(application.createdBy()).instant(application.createdAt()).toValue())
+                .withoutPrevious();
     }
 }

@@ -1,6 +1,8 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespaceSelector;
+import dev.roster.server.environment.Environment;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -26,7 +28,7 @@ import java.util.Optional;
  * @param at when, by the receiving member's clock
  * @param revision of the last change
  */
-record StoredGrants(Grantee holder, NamespaceName namespace, List<Grant> grants, String by, Instant at,
+record StoredGrants(Grantee holder, NamespaceSelector namespace, List<Grant> grants, String by, Instant at,
         long revision) {
 
     static final String PREFIX = "security/grant/";
@@ -36,7 +38,7 @@ record StoredGrants(Grantee holder, NamespaceName namespace, List<Grant> grants,
     /** Written with every change of grants, groups and applications; its revision invalidates cached rights. */
     private static final Key CHANGED = Key.of("security/granted");
 
-    static Key key(Grantee holder, NamespaceName namespace) {
+    static Key key(Grantee holder, NamespaceSelector namespace) {
         return Key.of(PREFIX + holder + '/' + namespace);
     }
 
@@ -45,7 +47,8 @@ record StoredGrants(Grantee holder, NamespaceName namespace, List<Grant> grants,
         int slash = key.lastIndexOf('/');
         ValueReader reader = new ValueReader(entry.value(), VERSION);
         StoredGrants stored = new StoredGrants(Grantee.parse(key.substring(PREFIX.length(), slash)),
-                new NamespaceName(key.substring(slash + 1)), reader.texts("grants").stream().map(Grant::parse).toList(),
+                NamespaceSelector.parse(key.substring(slash + 1)),
+                reader.texts("grants").stream().map(Grant::parse).toList(),
                 reader.text("by"), reader.instant("at"), entry.modified().value());
         reader.end();
         return stored;
@@ -54,6 +57,14 @@ record StoredGrants(Grantee holder, NamespaceName namespace, List<Grant> grants,
     /** Returns all grants of a grantee, also beyond {@link Grants#MAX_NAMESPACES}, which earlier releases accepted. */
     static List<StoredGrants> of(ReadView view, Grantee holder) {
         return view.read(holder.grants(), Integer.MAX_VALUE).keys().stream().map(StoredGrants::of).toList();
+    }
+
+    /** Returns whether the grants of a key apply in a namespace now, or were given on exactly this pattern. */
+    static boolean applies(ReadView view, KeyValue entry, NamespaceSelector where) {
+        String key = entry.key().utf8();
+        NamespaceSelector given = NamespaceSelector.parse(key.substring(key.lastIndexOf('/') + 1));
+        return given.equals(where) || (where instanceof NamespaceName namespace && given.covers(namespace)
+                && !Environment.isProduction(view, namespace));
     }
 
     PutKey put() {

@@ -1,5 +1,6 @@
 package dev.roster.server.security;
 
+import dev.roster.server.environment.Environment;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Re-checks callers against the users and tokens in the local replica. */
 public final class StoredReauthorization implements Reauthorization {
@@ -26,6 +28,11 @@ public final class StoredReauthorization implements Reauthorization {
 
     @Override
     public List<KeyRange> ranges(Caller caller) {
+        List<KeyRange> own = rangesOfCredentials(caller);
+        return caller.rights().hasPatterns() ? Stream.concat(own.stream(), Stream.of(Environment.ALL)).toList() : own;
+    }
+
+    private static List<KeyRange> rangesOfCredentials(Caller caller) {
         TokenId token = caller.token();
         if (caller.voucher() != null) {
             return List.of(StoredGrants.changes());

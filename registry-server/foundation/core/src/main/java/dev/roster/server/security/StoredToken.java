@@ -1,6 +1,7 @@
 package dev.roster.server.security;
 
-import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespacePattern;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -32,9 +33,11 @@ record StoredToken(Token token, Key key, Revision created) {
     static final KeyRange ALL = KeyRange.prefix(PREFIX);
 
     private static final int ID_DIGITS = 16;
+    /** Written only if its limit has a pattern, which earlier releases cannot read. */
+    private static final int WITH_PATTERNS = 5;
 
     static StoredToken of(KeyValue entry) {
-        ValueReader reader = new ValueReader(entry.value(), SecretsRecord.VERSION);
+        ValueReader reader = new ValueReader(entry.value(), WITH_PATTERNS);
         TokenId id = new TokenId(entry.key().utf8().substring(PREFIX.length(), PREFIX.length() + ID_DIGITS));
         String user = reader.text("user");
         Role role = reader.choice("role", Role.class);
@@ -52,7 +55,8 @@ record StoredToken(Token token, Key key, Revision created) {
     }
 
     static PutKey put(Key key, Token token) {
-        ValueWriter writer = new ValueWriter(SecretsRecord.VERSION).text(token.user())
+        boolean hasPattern = token.scope().grants().keySet().stream().anyMatch(NamespacePattern.class::isInstance);
+        ValueWriter writer = new ValueWriter(hasPattern ? WITH_PATTERNS : SecretsRecord.VERSION).text(token.user())
                 .choice(token.role()).text(token.description()).instant(token.createdAt()).instant(token.expiresAt());
         SecretsRecord.write(token.secrets(), writer);
         write(token.scope(), writer);
@@ -88,10 +92,10 @@ record StoredToken(Token token, Key key, Revision created) {
 
     private static TokenScope readScope(ValueReader reader, String user, Instant end) {
         String application = reader.optionalText("application");
-        SortedMap<NamespaceName, List<Grant>> grants = new TreeMap<>();
+        SortedMap<NamespaceSelector, List<Grant>> grants = new TreeMap<>();
         for (String text : reader.texts("grants")) {
             int space = text.indexOf(' ');
-            grants.computeIfAbsent(new NamespaceName(text.substring(0, space)), _ -> new ArrayList<>())
+            grants.computeIfAbsent(NamespaceSelector.parse(text.substring(0, space)), _ -> new ArrayList<>())
                     .add(Grant.parse(text.substring(space + 1)));
         }
         Instant renewableUntil = reader.optionalInstant("renewableUntil");

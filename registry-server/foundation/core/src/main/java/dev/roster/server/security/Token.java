@@ -1,6 +1,6 @@
 package dev.roster.server.security;
 
-import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespaceSelector;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
@@ -35,9 +35,9 @@ public record Token(TokenId id, String user, Role role, String description, Inst
     /** Returns a copy without the unused rights. */
     Token narrowedTo(TokenUses.Use use) {
         Role least = role.includes(use.role()) ? use.role() : role;
-        SortedMap<NamespaceName, List<Grant>> grants = new TreeMap<>(scope.grants());
+        SortedMap<NamespaceSelector, List<Grant>> grants = new TreeMap<>(scope.grants());
         if (!use.everywhere() && least != Role.NONE) {
-            grants.keySet().retainAll(use.namespaces());
+            grants.keySet().removeIf(selector -> use.namespaces().stream().noneMatch(selector::covers));
             if (scope.grants().isEmpty()) {
                 use.namespaces().forEach(namespace -> grants.put(namespace, List.of(new Grant(least))));
             }

@@ -1,6 +1,6 @@
 package dev.roster.server.security;
 
-import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.security.ExternalIdentity.Person;
 import java.time.Instant;
 import java.util.Collections;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param first the original token that it renews, null if it is the original
  * @param person the directory user as of the last lookup, null for users and applications
  */
-public record TokenScope(@Nullable ApplicationName application, SortedMap<NamespaceName, List<Grant>> grants,
+public record TokenScope(@Nullable ApplicationName application, SortedMap<NamespaceSelector, List<Grant>> grants,
         @Nullable Instant renewableUntil, @Nullable TokenId first, @Nullable Person person) {
 
     /** The scope of an unrestricted user token. */
@@ -29,7 +29,7 @@ public record TokenScope(@Nullable ApplicationName application, SortedMap<Namesp
     }
 
     /** Returns the scope of a token that is restricted by grants or belongs to a directory user. */
-    static TokenScope of(SortedMap<NamespaceName, List<Grant>> grants, @Nullable Person person) {
+    static TokenScope of(SortedMap<NamespaceSelector, List<Grant>> grants, @Nullable Person person) {
         return grants.isEmpty() && person == null ? USER : new TokenScope(null, grants, null, null, person);
     }
 

@@ -1,7 +1,8 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespaceSelector;
+import dev.roster.server.capacity.SpaceReport.Use;
 import dev.roster.server.security.AccessException.AccessConflictException;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.TokenNotFoundException;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +104,7 @@ public final class Tokens {
      * @param grants the upper bound on its rights; empty for all of the caller's
      */
     public Issued issue(Caller caller, @Nullable String description, @Nullable Role role, @Nullable Duration ttl,
-            SecretsRight secrets, SortedMap<NamespaceName, List<Grant>> grants) {
+            SecretsRight secrets, SortedMap<NamespaceSelector, List<Grant>> grants) {
         checkSecrets(caller, secrets);
         if (caller.means() == Caller.Means.NONE) {
             throw new AccessConflictException("security is disabled, so no token is needed");
@@ -203,12 +205,20 @@ public final class Tokens {
      * @param from the position, null for the first page
      */
     public Slice<Token> list(Caller caller, int limit, @Nullable Position from) {
+        return list(caller, null, limit, from);
+    }
+
+    /** Lists the tokens that a person has issued under any of their names, also after their removal. */
+    public Slice<Token> list(Caller caller, @Nullable String issuer, int limit, @Nullable Position from) {
         ReadView view = Slice.view(store, from);
+        Predicate<String> issuedBy = issuer == null
+                ? _ -> true
+                : ExternalIdentity.isOfPerson(issuer) ? Account.named(view, issuer)::hasName : issuer::equals;
         KeyRange range = from == null ? StoredToken.ALL : StoredToken.after(new TokenId(from.after()));
         Instant now = clock.instant();
         List<Token> found = new ArrayList<>();
         TokenTable.scan(view, range, stored -> {
-            if (!stored.isExpired(now) && isFor(caller, stored.token())) {
+            if (!stored.isExpired(now) && isFor(caller, stored.token()) && issuedBy.test(stored.token().user())) {
                 found.add(stored.token());
             }
             return found.size() <= limit;
@@ -216,6 +226,12 @@ public final class Tokens {
         boolean more = found.size() > limit;
         List<Token> items = more ? found.subList(0, limit) : found;
         return new Slice<>(view.revision().value(), items, more ? items.getLast().id().value() : null);
+    }
+
+    /** Returns the tokens of applications and pipelines that a person has issued. They outlive the person's removal. */
+    public List<Token> issuedBy(Caller caller, String person) {
+        return list(caller, person, Integer.MAX_VALUE, null).items().stream()
+                .filter(token -> token.scope().application() != null).toList();
     }
 
     /**

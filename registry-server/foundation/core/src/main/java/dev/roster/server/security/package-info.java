@@ -14,7 +14,7 @@
  *   <li>{@code security/issued/<user>/<token>/<token>}: which token issued which
  *   <li>{@code security/group/<name>}, {@code security/member/<user>/<group>}: groups, and the groups of a user
  *   <li>{@code security/application/<namespace>:<name>}: an application identity
- *   <li>{@code security/grant/<holder>/<namespace>}: a grantee's grants in a namespace
+ *   <li>{@code security/grant/<holder>/<namespace>}: a grantee's grants in a namespace, or on a pattern
  *   <li>{@code security/account/<id>}, {@code security/account-name/<name>}: external accounts, and their names
  *   <li>{@code security/block/<id>}, {@code security/same-person}: blocks, and the rule that links accounts
  *   <li>{@code security/granted}: written with every change of rights

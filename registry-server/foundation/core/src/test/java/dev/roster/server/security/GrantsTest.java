@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.security.AccessException.AccessConflictException;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.GroupNotFoundException;
@@ -197,7 +198,7 @@ class GrantsTest {
     @Test
     void givesTokensNoMoreThanTheirMakers() {
         grant(EVE, SHOP, "editor", "reader services");
-        SortedMap<NamespaceName, List<Grant>> narrow = new TreeMap<>(Map.of(SHOP, parsed("editor items/orders")));
+        SortedMap<NamespaceSelector, List<Grant>> narrow = new TreeMap<>(Map.of(SHOP, parsed("editor items/orders")));
         Issued limited = fixture.tokens.issue(eve(), "one item", null, null, SecretsRight.NONE, narrow);
         Caller token = fixture.show(limited.secret());
 

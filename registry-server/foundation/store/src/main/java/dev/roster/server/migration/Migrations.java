@@ -31,6 +31,9 @@ public final class Migrations {
     private static final KeyRange REMEMBERED_OVERRIDES = KeyRange.prefix("registry-overrides/");
     private static final KeyRange GROUPS = KeyRange.prefix("security/group/");
 
+    private static final KeyRange GRANTS = KeyRange.prefix("security/grant/");
+    private static final KeyRange TOKENS = KeyRange.prefix("security/token/");
+    private static final KeyRange APPLICATIONS = KeyRange.prefix("security/application/");
     private static final KeyRange FORECASTS = KeyRange.prefix("config/forecasts/");
 
     private static final KeyRange OWN_SECRETS = KeyRange.prefix("config/own-secret/");
@@ -42,16 +45,19 @@ public final class Migrations {
     /** Returns whether the previous release cannot read what this one writes to a key. */
     public static boolean hasNewFormat(Key key) {
         return REMEMBERED_OVERRIDES.contains(key) || OWN_SECRETS.contains(key) || MARKED_VALUES.contains(key)
+                || (GRANTS.contains(key) && key.utf8().endsWith("*"))
                 || ALL.stream().anyMatch(migration -> migration.keys().contains(key));
     }
 
     /**
      * Also knows the records that keep their old format unless they have a new field: a policy's data query, a group's right to
-     * read secrets, a forecast's requirements, a change set's secret.
+     * read secrets, a forecast's requirements, a change set's secret, a token's pattern, a pipeline's account.
      */
     public static boolean hasNewFormat(Key key, Value value) {
         return hasNewFormat(key) || (ROLLOUT_POLICIES.contains(key) && new ValueReader(value, 3).version() == 3)
-                || ((GROUPS.contains(key) || FORECASTS.contains(key) || CHANGE_SETS.contains(key))
+                || (TOKENS.contains(key) && new ValueReader(value, 5).version() == 5)
+                || ((GROUPS.contains(key) || APPLICATIONS.contains(key) || FORECASTS.contains(key)
+                        || CHANGE_SETS.contains(key))
                         && new ValueReader(value, 2).version() == 2);
     }
 

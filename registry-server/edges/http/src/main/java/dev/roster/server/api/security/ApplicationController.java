@@ -114,6 +114,6 @@ final class ApplicationController {
     private static Application application(dev.roster.server.security.Application application) {
         ApplicationName name = application.name();
         return new Application(name.namespace().value(), name.name(), application.profiles(), application.createdBy(),
-                application.createdAt(), application.revision());
+                application.createdAt(), application.revision(), application.pipeline());
     }
 }

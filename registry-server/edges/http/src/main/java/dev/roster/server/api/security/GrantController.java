@@ -5,6 +5,7 @@ import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.GrantsRequest;
 import dev.roster.api.security.HolderGrants;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
@@ -59,7 +60,7 @@ final class GrantController {
     @RequiresRole(Role.ADMIN)
     Page<HolderGrants> list(Caller caller, @PathVariable String namespace, PageQuery query, ReadOptions options,
             HttpServletResponse response) {
-        NamespaceName where = new NamespaceName(namespace);
+        NamespaceSelector where = NamespaceSelector.parse(namespace);
         fence.await(options.linearizable(), options.minRevision());
         Slice<Granted> slice = grants.list(caller, where, query.limit(), WireSecurity.position(query));
         RevisionHeader.set(response, slice.revision());
@@ -70,7 +71,7 @@ final class GrantController {
     @RequiresRole(Role.ADMIN)
     HolderGrants get(Caller caller, @PathVariable String namespace, @PathVariable String holder, ReadOptions options,
             HttpServletResponse response) {
-        NamespaceName where = new NamespaceName(namespace);
+        NamespaceSelector where = NamespaceSelector.parse(namespace);
         Grantee who = Grantee.parse(holder);
         RevisionHeader.set(response, fence.await(options.linearizable(), options.minRevision()));
         return grants.get(caller, where, who).map(WireGrants::record)
@@ -88,7 +89,7 @@ final class GrantController {
             throw ProblemException.invalidArgument("grants", null,
                     "at least one; use DELETE to revoke all grants");
         }
-        NamespaceName where = new NamespaceName(namespace);
+        NamespaceSelector where = NamespaceSelector.parse(namespace);
         Granted changed = grants.put(caller, where, Grantee.parse(holder), wanted, request.revision());
         RevisionHeader.set(response, changed.revision());
         return WireGrants.record(changed);
@@ -101,7 +102,8 @@ final class GrantController {
     void delete(Caller caller, @PathVariable String namespace, @PathVariable String holder,
             @RequestParam(name = "revision", required = false) @Nullable Long revision, HttpServletResponse response) {
         RevisionHeader.set(response, grants
-                .put(caller, new NamespaceName(namespace), Grantee.parse(holder), List.of(), revision).revision());
+                .put(caller, NamespaceSelector.parse(namespace), Grantee.parse(holder), List.of(), revision)
+                .revision());
     }
 
     @GetMapping("/access")

@@ -18,7 +18,7 @@ final class IdentityController {
     Identity identity(Caller caller, ReadOptions options) {
         return new Identity(caller.name(), WireSecurity.role(caller.rights().highest()),
                 WireGrants.orNull(caller.rights().inAllNamespaces()),
-                WireGrants.byNamespace(caller.rights().granted()), caller.secrets().everywhere(),
+                WireGrants.byNamespace(caller.rights().all()), caller.secrets().everywhere(),
                 WireSecurity.names(caller.secrets()));
     }
 }

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -44,9 +45,12 @@ final class PeopleController {
     private final Accounts accounts;
     private final Blocks blocks;
     private final ConsoleSessions sessions;
+    private final PersonRemoval removal;
     private final ReadFence fence;
 
-    PeopleController(Accounts accounts, Blocks blocks, ConsoleSessions sessions, ReadFence fence) {
+    PeopleController(Accounts accounts, Blocks blocks, ConsoleSessions sessions, PersonRemoval removal,
+            ReadFence fence) {
+        this.removal = removal;
         this.accounts = accounts;
         this.blocks = blocks;
         this.sessions = sessions;
@@ -73,9 +77,9 @@ final class PeopleController {
     @DeleteMapping("/accounts/{account}")
     @RequiresRole(Role.ADMIN)
     @Audited("account.delete")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void delete(Caller caller, @PathVariable("account") String name, HttpServletResponse response) {
-        RevisionHeader.set(response, accounts.delete(caller, name));
+    ResponseEntity<Page<dev.roster.api.security.Token>> delete(Caller caller, @PathVariable("account") String name,
+            HttpServletResponse response) {
+        return removal.run(caller, name, () -> accounts.delete(caller, name), response);
     }
 
     @GetMapping("/blocks")

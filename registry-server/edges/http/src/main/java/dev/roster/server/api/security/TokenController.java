@@ -8,6 +8,7 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.security.Applications;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -25,6 +26,7 @@ import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,6 +34,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -44,11 +47,13 @@ final class TokenController {
     private static final String CURRENT = "current";
 
     private final Tokens tokens;
+    private final Applications applications;
     private final TokenUses uses;
     private final ReadFence fence;
 
-    TokenController(Tokens tokens, TokenUses uses, ReadFence fence) {
+    TokenController(Tokens tokens, Applications applications, TokenUses uses, ReadFence fence) {
         this.tokens = tokens;
+        this.applications = applications;
         this.uses = uses;
         this.fence = fence;
     }
@@ -60,19 +65,30 @@ final class TokenController {
     IssuedToken issue(Caller caller, @RequestBody TokenRequest request, HttpServletResponse response) {
         AuditContext.addToTarget("description", request.description());
         AuditContext.addToTarget("ttl", request.ttl());
-        SecretsRight secrets = WireSecurity.secrets(request.secrets(), request.secretNamespaces());
-        Tokens.Issued issued = tokens.issue(caller, request.description(), WireSecurity.role(request.role()),
-                request.ttl(), Objects.requireNonNullElse(secrets, SecretsRight.NONE),
-                WireGrants.readByNamespace(request.grants()));
+        SecretsRight secrets = Objects.requireNonNullElse(
+                WireSecurity.secrets(request.secrets(), request.secretNamespaces()), SecretsRight.NONE);
+        var grants = WireGrants.readByNamespace(request.grants());
+        String pipeline = request.pipeline();
+        if (pipeline != null && request.role() != null) {
+            throw ProblemException.invalidArgument("role", request.role(),
+                    "none for a pipeline, which has only grants");
+        }
+        AuditContext.addToTarget("pipeline", pipeline);
+        Tokens.Issued issued = pipeline == null
+                ? tokens.issue(caller, request.description(), WireSecurity.role(request.role()), request.ttl(), secrets,
+                        grants)
+                : applications.issueForPipeline(caller, pipeline, grants, request.description(), request.ttl(),
+                        secrets);
         RevisionHeader.set(response, issued.revision());
         return new IssuedToken(issued.secret(), WireSecurity.token(issued.token(), Optional.empty()));
     }
 
     @GetMapping
     @RequiresRole(Role.NONE)
-    Page<Token> list(Caller caller, PageQuery query, ReadOptions options, HttpServletResponse response) {
+    Page<Token> list(Caller caller, @RequestParam(name = "issuer", required = false) @Nullable String issuer,
+            PageQuery query, ReadOptions options, HttpServletResponse response) {
         fence.await(options.linearizable(), options.minRevision());
-        Slice<dev.roster.server.security.Token> slice = tokens.list(caller, query.limit(),
+        Slice<dev.roster.server.security.Token> slice = tokens.list(caller, issuer, query.limit(),
                 WireSecurity.position(query));
         RevisionHeader.set(response, slice.revision());
         return WireSecurity.page(slice, token -> WireSecurity.token(token, uses.find(token.id())));

@@ -17,13 +17,13 @@ import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Manages users. */
@@ -31,9 +31,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/users")
 final class UserController {
     private final Users users;
+    private final PersonRemoval removal;
     private final ReadFence fence;
 
-    UserController(Users users, ReadFence fence) {
+    UserController(Users users, PersonRemoval removal, ReadFence fence) {
+        this.removal = removal;
         this.users = users;
         this.fence = fence;
     }
@@ -64,8 +66,8 @@ final class UserController {
     @DeleteMapping("/{user}")
     @RequiresRole(Role.ADMIN)
     @Audited(value = "user.delete", priority = WritePriority.ACCESS)
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void delete(Caller caller, @PathVariable("user") String user, HttpServletResponse response) {
-        RevisionHeader.set(response, users.delete(caller, new UserName(user)));
+    ResponseEntity<Page<dev.roster.api.security.Token>> delete(Caller caller, @PathVariable("user") String user,
+            HttpServletResponse response) {
+        return removal.run(caller, user, () -> users.delete(caller, new UserName(user)), response);
     }
 }

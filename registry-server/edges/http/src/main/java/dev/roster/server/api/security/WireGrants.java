@@ -4,7 +4,7 @@ import dev.roster.api.security.Grant;
 import dev.roster.api.security.HolderGrants;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.GrantSet;
@@ -70,21 +70,22 @@ final class WireGrants {
         };
     }
 
-    static List<NamespaceGrants> byNamespace(Map<NamespaceName, GrantSet> granted) {
+    static List<NamespaceGrants> byNamespace(Map<NamespaceSelector, GrantSet> granted) {
         return granted.entrySet().stream().map(entry -> new NamespaceGrants(entry.getKey().value(),
                 entry.getValue().withImplied().stream().map(WireGrants::grant).toList())).toList();
     }
 
-    static SortedMap<NamespaceName, List<dev.roster.server.security.Grant>> readByNamespace(
+    static SortedMap<NamespaceSelector, List<dev.roster.server.security.Grant>> readByNamespace(
             @Nullable List<NamespaceGrants> sent) {
-        SortedMap<NamespaceName, List<dev.roster.server.security.Grant>> granted = new TreeMap<>();
+        SortedMap<NamespaceSelector, List<dev.roster.server.security.Grant>> granted = new TreeMap<>();
         int index = 0;
         for (NamespaceGrants grants : sent == null ? List.<NamespaceGrants>of() : sent) {
             String path = "grants[" + index++ + "]";
             if (grants == null || grants.namespace() == null) {
                 throw ProblemException.invalidArgument(path + ".namespace", null, "the name of a namespace");
             }
-            granted.put(new NamespaceName(grants.namespace()), read(path + ".grants", List.copyOf(grants.grants())));
+            granted.put(NamespaceSelector.parse(grants.namespace()),
+                    read(path + ".grants", List.copyOf(grants.grants())));
         }
         return granted;
     }
