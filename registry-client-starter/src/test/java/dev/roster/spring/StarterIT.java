@@ -172,7 +172,7 @@ class StarterIT {
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(greeter.getBean(Greeting.class).getText()).isEqualTo("two"));
 
-        admin.configs().delete("greeter", second.version());
+        admin.configs().deleteInUse("greeter", second.version());
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(greeter.getBean(Greeting.class).getText()).isEqualTo("default"));
         assertThat(admin.registry().get("greeter").instances()).containsExactly(registered);

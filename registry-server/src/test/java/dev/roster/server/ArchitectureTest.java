@@ -99,7 +99,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
                 .should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         platformAnd(in(part + ".."), in("store"), in("migration"), in("argument"), in("security"),
-                                in("history"), in("problem"),
+                                in("history"), in("problem"), in("environment"),
                                 "io.micrometer.core..", "dev.roster.routing", "dev.roster.api.secrets",
                                 "org.eclipse.jgit.diff"))
                 .because("features change for different reasons; what two of them share is said in the store"));

@@ -3,6 +3,7 @@ package dev.roster.server.boot;
 import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.DeletedItems;
 import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.HistoryPolicies;
 import dev.roster.server.config.HistoryPurges;
@@ -37,16 +38,20 @@ import dev.roster.server.config.transfer.ConfigImports;
 import dev.roster.server.config.transfer.FileDocuments;
 import dev.roster.server.config.transfer.ImportRuns;
 import dev.roster.server.config.undo.Undos;
+import dev.roster.server.deletion.Deletions;
 import dev.roster.server.job.Job;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
 import dev.roster.server.security.Reauthorization;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.LargeTxn;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -102,6 +107,13 @@ class ConfigCenterConfiguration {
     @Bean
     ChangeSets changeSets(Store store, InstantSource clock, SecretVault vault) {
         return new ChangeSets(store, clock, vault);
+    }
+
+    @Bean
+    Job deletedItemsJob(Store store, Deletions deletions, InstantSource clock) {
+        Duration pause = Collections.min(List.of(deletions.restorableFor(), Duration.ofMinutes(1)));
+        return Job.every("deleted-items", pause, new DeletedItems(store, deletions.restorableFor(), clock)::round)
+                .leaderOnly().onlyIf(() -> !DataVersion.NEWEST.isAfter(store.dataVersion()));
     }
 
     @Bean

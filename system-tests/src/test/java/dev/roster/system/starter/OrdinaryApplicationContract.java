@@ -117,7 +117,7 @@ abstract class OrdinaryApplicationContract {
 
         soon(() -> assertThat(billing.get("/observed")).contains("\"poolSize\":7"));
         soon(() -> assertThat(servicesThatNeedAttention()).isZero());
-        admin.configs().delete(NAME + "-prod", 1);
+        admin.configs().deleteInUse(NAME + "-prod", 1);
     }
 
     @Test

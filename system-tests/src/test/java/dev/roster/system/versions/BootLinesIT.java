@@ -125,7 +125,7 @@ class BootLinesIT {
         admin.configs().publish("application", 1,
                 new PublishRequest(ConfigFormat.PROPERTIES, "greeting.name=上海", null));
         awaitGreeting(instance, "welcome 上海");
-        admin.configs().delete("shop", 3);
+        admin.configs().deleteInUse("shop", 3);
         awaitGreeting(instance, "default 上海");
     }
 

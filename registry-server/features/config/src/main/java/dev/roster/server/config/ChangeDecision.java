@@ -78,7 +78,9 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
                 : vault.reseal(view, place, next.format, next.content);
 
         ReleaseEntry entry = new ReleaseEntry(
-                Numbers.after(view, state.lastVersion()) + (state.needsBase(next.action) ? 1 : 0),
+                Numbers.after(view,
+                        state.lastVersion() == 0 ? DeletedItems.versionFloor(view, state.item()) : state.lastVersion())
+                        + (state.needsBase(next.action) ? 1 : 0),
                 next.action,
                 next.format,
                 Sha256.hex(sealed.content()),

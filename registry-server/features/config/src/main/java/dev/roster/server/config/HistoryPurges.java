@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Frees space at once: deletes the versions that the history policy leaves out, and the documents of deleted items. The record of
- * a deletion stays, so that no version number is used twice. Thread-safe; blocks on the store.
+ * a deletion stays until {@link DeletedItems} removes it. Thread-safe; blocks on the store.
  */
 public final class HistoryPurges {
 

@@ -17,12 +17,13 @@
  * immutable, except that key rotation re-encrypts its secrets
  * <li>{@code config/staged/<namespace>/<item>}: the last version staged by a gray release, without content, so that its
  * number is not reused
- * <li>{@code config/first/<namespace>/<item>}: the first version without its content, if a restore made its number higher
+ * <li>{@code config/first/<namespace>/<item>}: the first version without its content, if a restore or a removal made its number higher
  * than 1
  * <li>{@code config/flag-stops/<namespace>/<item>}: the {@link dev.roster.server.config.FlagStops} of a flag set
  * <li>{@code config/git/overrides/<namespace>}: see {@link dev.roster.server.config.GitOverrides}
  * <li>{@code config/gray/<namespace>/<item>}: see {@link dev.roster.server.config.GrayMark}
- * <li>{@code config/details/<namespace>/<item>}: labels, owner and description; survives the item's deletion
+ * <li>{@code config/details/<namespace>/<item>}: labels, owner and description; survives the item's deletion, until
+ * {@link dev.roster.server.config.DeletedItems} removes it
  * <li>{@code config/specific/<namespace>/<item>}: environment-specific properties, see package {@code promotion}
  * <li>{@code config/history/<namespace>}: the history retention policy, if set
  * <li>{@code config/unreviewed/<namespace>/<item>/<number>}: marks an emergency publication until it is reviewed; then

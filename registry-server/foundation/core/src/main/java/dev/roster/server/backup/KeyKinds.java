@@ -18,6 +18,7 @@ public final class KeyKinds {
     public enum Policy {
         /** It is as in the backup. */
         GOES_BACK("config/head/", "config/version/", "config/deleted/", "config/staged/", "config/first/",
+                "config/version-floors/",
                 "config/details/",
                 "config/specific/", "config/history/", "config/schema/", "config/metadata/",
                 "config/metadata-descriptions/",
@@ -61,7 +62,7 @@ public final class KeyKinds {
         /** It is work in progress, which ends. */
         DROPPED("config/changeset-due/", "coord/takings/", "config/import/", "config/git/parts/", "federation/part/",
                 "cluster/restore/part/",
-                "cluster/restore/done");
+                "cluster/restore/done", "cluster/removing-since");
 
         @SuppressWarnings("ImmutableEnumChecker")
         private final List<Key> prefixes;
