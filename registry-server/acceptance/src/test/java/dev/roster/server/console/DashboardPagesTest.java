@@ -68,7 +68,8 @@ class DashboardPagesTest extends ConsoleTest {
         publish("unused", "a: 1\n");
         publishAndFail("limits");
         publishAndFail("removed");
-        assertThat(send(here("/configs/removed").header("If-Match", "\"1\"").DELETE()).statusCode()).isLessThan(300);
+        assertThat(send(here("/configs/removed?confirm=removed").header("If-Match", "\"1\"").DELETE()).statusCode())
+                .isLessThan(300);
 
         GlobalOverview all = overview("");
 

@@ -135,7 +135,7 @@ class OverviewApiTest extends ServerTest {
         write("POST", "/change-sets/1/actions", "*", "{'action':'publish'}");
         write("POST", "/configs/cart/gray-releases/2/actions", "*", "{'action':'abort'}");
         write("POST", "/configs/vault/gray-releases/2/actions", "*", "{'action':'abort'}");
-        write("DELETE", "/configs/cart", "*", "");
+        write("DELETE", "/configs/cart?confirm=cart", "*", "");
         write("PUT", "/maintenance/10.0.0.9", null, "{}");
 
         Awaitility.await("changes of instances are noted a moment later").atMost(PATIENCE)
