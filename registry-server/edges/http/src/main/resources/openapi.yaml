@@ -4231,6 +4231,42 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/git/check:
+    post:
+      operationId: checkGitCheckout
+      tags: [configuration]
+      summary: Judge a checkout as the sync would
+      description: |
+        Takes a zip of the folder that the namespace follows, with symbolic links resolved. An entry `NAME/.git` stands for a submodule
+        or a link without a target. Changes nothing. Role reader, of all items.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: What it would do as the next commit
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GitCheck'}
+              example:
+                items: {orders.yml: orders}
+                documents: [{entry: orders.yml, item: orders, format: yaml, content: "pool: 20\n", labels: {}}]
+                deleted: [stock]
+                notes: []
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/GitSourceNotFound'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/git/webhook:
     post:
       operationId: callGitWebhook
@@ -12382,6 +12418,15 @@ components:
         tagsAndCommits: {type: boolean, description: 'Whether Config clients may name any tag or commit as their label'}
         overrides: {type: array, items: {$ref: '#/components/schemas/GitOverride'}, description: Flags that are disabled although the repository enables them; left out if there are none}
         rollouts: {type: array, items: {$ref: '#/components/schemas/GitRollout'}, description: Changes that the default plan has not put into effect for all clients; left out if there are none}
+    GitCheck:
+      type: object
+      required: [items, documents, deleted, notes]
+      properties:
+        items: {type: object, additionalProperties: {type: string}, description: 'The item of each file, by path; empty if nothing would be published'}
+        documents: {type: array, items: {$ref: '#/components/schemas/ConfigFileDocument'}, description: The new texts of the items that it changes}
+        deleted: {type: array, items: {type: string}, description: The items that it deletes without a confirmation}
+        notes: {type: array, items: {$ref: '#/components/schemas/GitRemark'}, description: The first 100 warnings about files}
+        failure: {$ref: '#/components/schemas/GitFailure', description: Why it would not be published completely}
     GitOutcome:
       type: object
       required: [inBranch, undone, versions]

@@ -10,6 +10,8 @@ import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.PropertyState;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.config.SecretAdvice;
+import dev.roster.cli.command.ExitCode;
+import dev.roster.cli.command.Result;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.Failures;
 import dev.roster.cli.connection.NamespaceApi;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +48,15 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
      * @param together all documents that are published with it
      * @param allLines whether to warn about the lines that are published already, too
      */
-    @SuppressWarnings("MixedMutabilityReturnType")
     public static List<Diagnostic> check(NamespaceApi api, Document document, List<Document> together,
             boolean allLines) {
+        return check(api, document, together, allLines, false);
+    }
+
+    /** @param accepted whether Git sync has accepted the document, so that the rules for a publication do not count */
+    @SuppressWarnings("MixedMutabilityReturnType")
+    static List<Diagnostic> check(NamespaceApi api, Document document, List<Document> together, boolean allLines,
+            boolean accepted) {
         String file = document.file();
         ConfigCheck check;
         try {
@@ -55,6 +64,9 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         } catch (RosterRejectedException e) {
             if (e.is("unauthenticated")) {
                 throw e;
+            }
+            if (accepted && e.is("invalid-document")) {
+                return List.of();
             }
             Optional<Problem.Violation> place = e.problem().violations().stream().filter(one -> one.line() != null)
                     .findFirst();
@@ -67,7 +79,7 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         List<ClientRejection> rejections = Objects.requireNonNullElse(check.rejections(), List.of());
         List<Diagnostic> all = new ArrayList<>();
         for (ConfigFinding one : check.findings()) {
-            boolean error = Objects.requireNonNullElse(one.rejects(), !check.publishable())
+            boolean error = (!accepted && Objects.requireNonNullElse(one.rejects(), !check.publishable()))
                     || one.kind() == ConfigFinding.Kind.WRONG_TYPE;
             all.add(new Diagnostic(file, one.line(), one.column(), error ? Severity.ERROR : Severity.WARNING,
                     (one.problem().contains(one.path()) ? "" : one.path() + ": ") + one.problem() + "; expected "
@@ -97,6 +109,19 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         Optional.ofNullable(check.secrets()).map(SecretAdvice::notice)
                 .ifPresent(notice -> all.add(of(file, Severity.NOTE, notice)));
         return all;
+    }
+
+    static long count(List<Diagnostic> all, Severity severity) {
+        return all.stream().filter(one -> one.severity() == severity).count();
+    }
+
+    /** Returns the result of {@code config check}. */
+    static Result summary(List<Diagnostic> all, long checked, int changed, boolean strict) {
+        long errors = count(all, Severity.ERROR);
+        long warnings = count(all, Severity.WARNING);
+        return Result.of(all, all.stream().map(one -> one + "\n").collect(Collectors.joining())
+                + "%d checked, %d changed, %d errors, %d warnings".formatted(checked, changed, errors, warnings))
+                .with(errors > 0 || (strict && warnings > 0) ? ExitCode.FAILED : ExitCode.DONE);
     }
 
     /** The server checks each document alone, so it does not see a property that another one adds. */

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 final class FileCommands {
     private FileCommands() {}
 
-    @Command(name = "check", description = "Checks files as a publication would, and against the running applications. Changes nothing.", footer = "%nExample: bin/roster config check orders.yaml --namespace=shop")
+    @Command(name = "check", description = "Checks files as a publication would, or a checkout as Git sync would, and against the running applications. Changes nothing.", footer = "%nExample: bin/roster config check orders.yaml --namespace=shop")
     static final class Check extends ApiCommand {
         @Parameters(index = "0..*", paramLabel = "FILE", arity = "1..*", description = "Files, folders, projects or zips; - is standard input.")
         private List<String> files = new ArrayList<>();
@@ -50,11 +50,15 @@ final class FileCommands {
         private boolean allLines;
 
         @Override
-        protected Result run(NamespaceApi api) throws IOException, Refused {
+        protected Result run(NamespaceApi api) throws IOException, InterruptedException, Refused {
+            Optional<CheckoutCheck> checkout = CheckoutCheck.of(api, files);
+            if (checkout.isPresent()) {
+                return checkout.get().run(strict, allLines);
+            }
             List<Diagnostic> all = new ArrayList<>();
             List<Document> changed = new ArrayList<>();
             List<Document> read = documents.read(api, files, all);
-            long unreadable = count(all, Severity.ERROR);
+            long unreadable = Diagnostic.count(all, Severity.ERROR);
             for (Document document : read) {
                 String file = document.file();
                 try {
@@ -83,21 +87,10 @@ final class FileCommands {
             all.addAll(0, read.stream().flatMap(one -> Diagnostic.check(api, one, read, allLines).stream()).toList());
             all.sort(Comparator.comparingInt((Diagnostic one) -> DocumentOptions.position(one.file(), files))
                     .thenComparing(Diagnostic::file));
-            if (count(all, Severity.ERROR) == 0 && !changed.isEmpty()) {
+            if (Diagnostic.count(all, Severity.ERROR) == 0 && !changed.isEmpty()) {
                 preview(api, changed).ifPresent(all::add);
             }
-            long errors = count(all, Severity.ERROR);
-            long warnings = count(all, Severity.WARNING);
-            return Result
-                    .of(all, all.stream().map(one -> one + "\n").collect(Collectors.joining())
-                            + "%d checked, %d changed, %d errors, %d warnings".formatted(read.size() + unreadable,
-                                    changed.size(),
-                                    errors, warnings))
-                    .with(errors > 0 || (strict && warnings > 0) ? ExitCode.FAILED : ExitCode.DONE);
-        }
-
-        private static long count(List<Diagnostic> all, Severity severity) {
-            return all.stream().filter(one -> one.severity() == severity).count();
+            return Diagnostic.summary(all, read.size() + unreadable, changed.size(), strict);
         }
 
         /** Asks for the decision on the change as a whole: rights, review, Git, quotas and running releases. */

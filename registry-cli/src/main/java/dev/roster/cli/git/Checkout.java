@@ -3,20 +3,33 @@ package dev.roster.cli.git;
 import dev.roster.api.config.GitFile;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Refused;
+import dev.roster.internal.ArchiveLimits;
 import dev.roster.internal.GitBlob;
+import dev.roster.internal.Sizes;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** The working tree of a repository on this machine. */
 public final class Checkout {
+    /** Enough for the server to see that a file is too large. */
+    private static final int MAX_FILE_BYTES = 1024 * 1024 + 1;
+
     private final Path top;
 
     private Checkout(Path top) {
@@ -52,6 +65,63 @@ public final class Checkout {
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns a folder of the repository, given by its path from the top. */
+    public Path resolve(String folder) {
+        return top.resolve(folder);
+    }
+
+    /** Zips what a commit of all files would have in a folder. Links are followed within the working tree, as the sync does. */
+    public byte[] pack(String folder) throws IOException, InterruptedException, Refused {
+        // A checkout without the program git is a fresh one, which has no ignored files.
+        Set<Path> ignored = git(top, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
+                .stream().flatMap(paths -> Stream.of(paths.split("\0"))).filter(path -> !path.isEmpty())
+                .map(top::resolve).collect(Collectors.toSet());
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes, StandardCharsets.UTF_8)) {
+            Path start = inside(top.resolve(folder));
+            if (start != null && Files.isDirectory(start)) {
+                pack(zip, start, "", ignored, new HashSet<>());
+            }
+        }
+        if (bytes.size() > ArchiveLimits.MAX_ARCHIVE_BYTES) {
+            throw new Refused(top.resolve(folder) + " has more than " + Sizes.text(ArchiveLimits.MAX_ARCHIVE_BYTES)
+                    + " when it is packed. Let the namespace follow a folder with only the configuration.");
+        }
+        return bytes.toByteArray();
+    }
+
+    private void pack(ZipOutputStream zip, Path folder, String prefix, Set<Path> ignored, Set<Path> open)
+            throws IOException {
+        open.add(folder);
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(folder,
+                child -> !ignored.contains(child) && !String.valueOf(child.getFileName()).startsWith("."))) {
+            for (Path child : children) {
+                String name = prefix + child.getFileName();
+                Path real = inside(child);
+                if (real == null || open.contains(real) || Files.exists(real.resolve(".git"))) {
+                    zip.putNextEntry(new ZipEntry(name + "/.git"));
+                } else if (Files.isDirectory(real)) {
+                    pack(zip, real, name + "/", ignored, open);
+                } else if (Files.isRegularFile(real)) {
+                    zip.putNextEntry(new ZipEntry(name));
+                    try (InputStream in = Files.newInputStream(real)) {
+                        zip.write(in.readNBytes(MAX_FILE_BYTES));
+                    }
+                }
+            }
+        }
+        open.remove(folder);
+    }
+
+    /** Returns the file that a path leads to, null if a commit would not have it. {@code .git/config} may have credentials. */
+    private @Nullable Path inside(Path path) throws IOException {
+        if (!Files.exists(path) || (Files.isSymbolicLink(path) && Files.readSymbolicLink(path).isAbsolute())) {
+            return null;
+        }
+        Path real = path.toRealPath();
+        return real.startsWith(top) && !real.startsWith(top.resolve(".git")) ? real : null;
     }
 
     /** Makes all of the changes, or none if a file has other changes that would be lost. */

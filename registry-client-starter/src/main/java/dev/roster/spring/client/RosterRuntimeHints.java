@@ -77,6 +77,7 @@ import dev.roster.api.config.ExcludedReaders;
 import dev.roster.api.config.ExcludedToken;
 import dev.roster.api.config.ForecastGroup;
 import dev.roster.api.config.ForecastRequest;
+import dev.roster.api.config.GitCheck;
 import dev.roster.api.config.GitCommit;
 import dev.roster.api.config.GitFailure;
 import dev.roster.api.config.GitFile;
@@ -383,7 +384,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ServiceSummary.class,
             InstanceReport.class, InstanceReportRequest.class,
             RequestReportRequest.class, RequestReportResult.class, Rollout.class, RolloutList.class, RolloutStep.class,
-            GitRollout.class, GitOutcome.class, GitItemVersion.class, GitProposal.class, GitFile.class,
+            GitRollout.class, GitOutcome.class, GitCheck.class, GitItemVersion.class, GitProposal.class, GitFile.class,
             RolloutSettings.class, RolloutSettingsRequest.class,
             CallReportRequest.class, ServiceCalls.class, CanaryStatus.class, CanaryActionRequest.class,
             StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,

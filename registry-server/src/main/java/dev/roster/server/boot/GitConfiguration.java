@@ -2,6 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.Upstream;
+import dev.roster.server.config.git.CheckoutChecks;
 import dev.roster.server.config.git.CommitOutcomes;
 import dev.roster.server.config.git.GitAccess;
 import dev.roster.server.config.git.GitEdits;
@@ -39,7 +40,7 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(GitProperties.class)
 @Import({GitMetrics.class, GitSources.class, GitWebhooks.class, RevisionCache.class, CommitOutcomes.class,
-        GitProposals.class})
+        GitProposals.class, CheckoutChecks.class})
 class GitConfiguration {
     /** Less than the console's request timeout. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);

@@ -174,7 +174,7 @@ class FileEntrancesTest extends CommandTest {
             host.commit(files);
             follow(host, namespace, "'folder': 'conf', 'searchPaths': ['apps/{application}'], ");
 
-            assertThat(roster(0, "config check ./")).contains("6 checked, 0 changed", "ci.yml: note: Skipped");
+            assertThat(roster(0, "config check ./")).contains("6 checked, 0 changed").doesNotContain("ci.yml");
             roster(0, "config diff ./conf/mail.yml ./conf/apps --exit-code");
             save("conf/apps/orders/application.yml", "a: 5\n");
             assertThat(roster(0, "config diff ./conf/apps/orders/application.yml")).contains("--- orders (version 1)");

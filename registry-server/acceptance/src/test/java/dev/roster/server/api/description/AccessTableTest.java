@@ -66,6 +66,7 @@ class AccessTableTest extends ServerTest {
             POST /api/v1/namespaces/{namespace}/change-sets/{changeSet}/actions | If-Match=* | {"action":"abandon"}
             PUT /api/v1/namespaces/{namespace}/publish-rules | If-Match=* | {"reviewRequired":false}
             POST /api/v1/namespaces/{namespace}/git/commits/{commit}/fetch | commit=9fceb02d0ae598e95dc970b74767f19372d61af8
+            POST /api/v1/namespaces/{namespace}/git/check | | ZIP
             POST /api/v1/namespaces/{namespace}/git/webhook | | {}
             PUT /api/v1/users/{user} | user=access-new
             PUT /api/v1/namespaces/{namespace}/grants/{holder} | holder=user:admin | {"grants":[{"role":"reader"}]}

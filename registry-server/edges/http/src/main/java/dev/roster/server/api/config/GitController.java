@@ -1,10 +1,12 @@
 package dev.roster.server.api.config;
 
+import dev.roster.api.config.GitCheck;
 import dev.roster.api.config.GitOutcome;
 import dev.roster.api.config.GitSourceRequest;
 import dev.roster.api.config.GitStatus;
 import dev.roster.server.api.wire.GitRecords;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.git.CheckoutChecks;
 import dev.roster.server.config.git.CommitOutcomes;
 import dev.roster.server.config.git.GitCredentials;
 import dev.roster.server.config.git.GitFetcher;
@@ -20,6 +22,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Heavy;
+import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.OpenToAll;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
@@ -55,10 +58,12 @@ final class GitController {
     private final GitFetcher fetcher;
     private final GitWebhooks webhooks;
     private final CommitOutcomes outcomes;
+    private final CheckoutChecks checks;
     private final ReadFence fence;
 
     GitController(GitSources sources, GitFetcher fetcher, GitWebhooks webhooks, CommitOutcomes outcomes,
-            ReadFence fence) {
+            CheckoutChecks checks, ReadFence fence) {
+        this.checks = checks;
         this.outcomes = outcomes;
         this.sources = sources;
         this.fetcher = fetcher;
@@ -116,6 +121,15 @@ final class GitController {
     ResponseEntity<GitOutcome> fetchCommit(Caller caller, @PathVariable String namespace, @PathVariable String commit) {
         GitOutcome outcome = GitRecords.outcome(outcomes.fetch(caller, new NamespaceName(namespace), commit));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(fence.current())).body(outcome);
+    }
+
+    @PostMapping(path = "/check", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    @RequiresRole(Role.READER)
+    @NotAudited(because = "it changes nothing")
+    @Heavy
+    GitCheck check(Caller caller, @PathVariable String namespace,
+            @RequestBody(required = false) byte @Nullable [] body) {
+        return GitRecords.check(checks.check(caller, new NamespaceName(namespace), body == null ? new byte[0] : body));
     }
 
     @PostMapping(path = "/webhook", consumes = {MediaType.APPLICATION_JSON_VALUE,

@@ -1,6 +1,8 @@
 package dev.roster.server.api.wire;
 
+import dev.roster.api.config.ConfigFileDocument;
 import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.GitCheck;
 import dev.roster.api.config.GitCommit;
 import dev.roster.api.config.GitFailure;
 import dev.roster.api.config.GitFile;
@@ -13,7 +15,10 @@ import dev.roster.api.config.GitRollout;
 import dev.roster.api.config.GitSourceRequest;
 import dev.roster.api.config.GitStatus;
 import dev.roster.server.api.wire.GitRecords;
+import dev.roster.server.config.ItemChange;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.git.AppliedCommit;
+import dev.roster.server.config.git.CheckoutChecks;
 import dev.roster.server.config.git.Commit;
 import dev.roster.server.config.git.CommitOutcomes;
 import dev.roster.server.config.git.Fetch;
@@ -28,9 +33,13 @@ import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.git.GitSources.SourceStatus;
 import dev.roster.server.problem.ProblemException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +108,30 @@ public final class GitRecords {
         Commit commit = failure.commit();
         return new GitFailure(GitFailure.Cause.valueOf(failure.cause().name()), commit == null ? null : commit(commit),
                 failure.reason(), remarks(failure.faults()));
+    }
+
+    public static GitCheck check(CheckoutChecks.Verdict verdict) {
+        Map<ItemName, String> paths = new HashMap<>();
+        verdict.items().forEach((path, item) -> paths.put(item, path));
+        List<ConfigFileDocument> documents = new ArrayList<>();
+        List<String> deleted = new ArrayList<>();
+        for (ItemChange change : verdict.changes()) {
+            ItemName item = change.item().name();
+            if (change instanceof ItemChange.Publish publish) {
+                documents.add(new ConfigFileDocument(Objects.requireNonNull(paths.get(item)), item.value(),
+                        ConfigRecords.format(publish.publication().format()), publish.publication().content(),
+                        Map.of()));
+            } else {
+                deleted.add(item.value());
+            }
+        }
+        Failure failure = verdict.failure();
+        return new GitCheck(
+                paths.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, one -> one.getKey().value())),
+                documents, deleted, remarks(verdict.notes()),
+                failure == null
+                        ? null
+                        : failure(new Failure(failure.cause(), null, failure.reason(), failure.faults())));
     }
 
     public static GitOutcome outcome(CommitOutcomes.CommitOutcome outcome) {

@@ -27,8 +27,8 @@ import dev.roster.server.config.git.FileContents.Unusable;
 import dev.roster.server.config.git.FileContents.Usable;
 import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.git.Layout.Slot;
-import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.git.Repositories.Entry;
+import dev.roster.server.config.git.Repositories.Snapshot;
 import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
@@ -66,7 +66,7 @@ final class CommitReader {
     private final ReadView view;
     private final NamespaceName namespace;
     private final Settings settings;
-    private final Branch branch;
+    private final Snapshot branch;
     private final FileContents contents;
     private final Layout layout;
     private final ConfigView items;
@@ -118,7 +118,7 @@ final class CommitReader {
         }
     }
 
-    CommitReader(ReadView view, NamespaceName namespace, Settings settings, Branch branch, SecretVault vault) {
+    CommitReader(ReadView view, NamespaceName namespace, Settings settings, Snapshot branch, SecretVault vault) {
         this.view = view;
         this.namespace = namespace;
         this.settings = settings;

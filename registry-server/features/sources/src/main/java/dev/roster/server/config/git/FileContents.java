@@ -11,8 +11,8 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.git.Fetch.FailedException;
 import dev.roster.server.config.git.Layout.Slot;
-import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.git.Repositories.Entry;
+import dev.roster.server.config.git.Repositories.Snapshot;
 import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
@@ -37,7 +37,7 @@ final class FileContents {
 
     private final ReadView view;
     private final NamespaceName namespace;
-    private final Branch branch;
+    private final Snapshot branch;
     private final SecretVault vault;
     private long readBytes;
 
@@ -56,7 +56,7 @@ final class FileContents {
 
     record Unusable(FileWarning error) implements Content {}
 
-    FileContents(ReadView view, NamespaceName namespace, Branch branch, SecretVault vault) {
+    FileContents(ReadView view, NamespaceName namespace, Snapshot branch, SecretVault vault) {
         this.view = view;
         this.namespace = namespace;
         this.branch = branch;

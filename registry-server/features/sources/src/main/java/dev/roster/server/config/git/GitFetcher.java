@@ -47,6 +47,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -118,6 +119,45 @@ public final class GitFetcher {
         metrics.countFetch(outcome);
     }
 
+    /**
+     * Returns why a whole commit waits for an admin, null if it does not.
+     *
+     * @param first whether no commit of this location is published
+     * @param restored whether it is newer than a restored backup
+     */
+    static @Nullable Failure unconfirmed(Commit head, Difference difference, boolean first, boolean restored) {
+        if (first) {
+            return difference.losses().isEmpty()
+                    ? null
+                    : new Failure(Cause.UNCONFIRMED, head,
+                            "The commit replaces or deletes " + difference.losses().size()
+                                    + " of the items that are there",
+                            difference.losses());
+        }
+        // A broken file is no change yet, but the commit that fixes it would publish it.
+        List<FileWarning> broken = difference.failure() == null ? List.of() : difference.failure().faults();
+        return !restored || (difference.changes().isEmpty() && broken.isEmpty())
+                ? null
+                : new Failure(Cause.UNCONFIRMED, head, "A backup was restored, and the branch has later changes."
+                        + " Revert those that must not return, then confirm",
+                        Stream.of(broken, difference.losses(), difference.additions()).flatMap(List::stream).toList());
+    }
+
+    static ChangePlan plan(Commit head, Difference difference, List<Compare> compares, List<Operation> further) {
+        // User names cannot contain parentheses, so a commit author cannot impersonate a user.
+        return new ChangePlan((head.author() + " (git)").strip(), difference.changes(), compares, _ -> further,
+                ChangePlan.Size.PARTS).exempt(WriteRules.Exemption.GIT_COMMIT);
+    }
+
+    /** Runs the write of a commit or its preview, and reports a rejection as the commit's failure. */
+    static <T> T storing(Commit head, Supplier<T> write) {
+        try {
+            return write.get();
+        } catch (ConfigException | SecretException | InvalidArgumentException | InvalidCommandException e) {
+            throw FailedException.refused(head, "The commit cannot be stored: " + e.getMessage(), List.of());
+        }
+    }
+
     private final class Attempt {
         private final ReadView view;
         private final NamespaceName namespace;
@@ -155,21 +195,11 @@ public final class GitFetcher {
                     return restate(next.equals(same.get()) && !restored ? List.of() : next.store(namespace),
                             difference.failure());
                 }
-                if (applied.isEmpty() && !difference.losses().isEmpty() && !head.id().equals(confirmed)) {
-                    return fail(new Failure(Cause.UNCONFIRMED, head,
-                            "The commit replaces or deletes " + difference.losses().size()
-                                    + " of the items that are there",
-                            difference.losses()));
-                }
-                // A broken file is no change yet, but the commit that fixes it would publish it.
-                List<FileWarning> broken = difference.failure() == null ? List.of() : difference.failure().faults();
-                if (applied.isPresent() && same.isEmpty() && !(difference.changes().isEmpty() && broken.isEmpty())
-                        && restored && !head.id().equals(confirmed)) {
-                    return fail(new Failure(Cause.UNCONFIRMED, head,
-                            "A backup was restored, and the branch has later changes."
-                                    + " Revert those that must not return, then confirm",
-                            Stream.of(broken, difference.losses(), difference.additions()).flatMap(List::stream)
-                                    .toList()));
+                Failure unconfirmed = head.id().equals(confirmed)
+                        ? null
+                        : unconfirmed(head, difference, applied.isEmpty(), restored && same.isEmpty());
+                if (unconfirmed != null) {
+                    return fail(unconfirmed);
                 }
                 requireWritable(head);
                 warn(publishWhatFits(branch, difference));
@@ -265,12 +295,8 @@ public final class GitFetcher {
             AuditContext.Act act = new AuditContext.Act(caller, "config.publish-commit",
                     Map.of("namespace", namespace.value(), "commit", head.id()), null)
                     .prioritize(portion.reverts() ? WritePriority.INCIDENT : WritePriority.ORDINARY);
-            try {
-                if (!AuditContext.during(act, () -> commit(head, difference))) {
-                    throw new OvertakenException();
-                }
-            } catch (ConfigException | SecretException | InvalidArgumentException | InvalidCommandException e) {
-                throw FailedException.refused(head, "The commit cannot be stored: " + e.getMessage(), List.of());
+            if (!storing(head, () -> AuditContext.during(act, () -> commit(head, difference)))) {
+                throw new OvertakenException();
             }
             audit.record(act, AuditLog.DONE);
         }
@@ -282,10 +308,7 @@ public final class GitFetcher {
             if (difference.changes().isEmpty()) {
                 return propose(unchanged, further).succeeded();
             }
-            // User names cannot contain parentheses, so a commit author cannot impersonate a user.
-            ChangePlan plan = new ChangePlan((head.author() + " (git)").strip(), difference.changes(), unchanged,
-                    _ -> further,
-                    ChangePlan.Size.PARTS).exempt(WriteRules.Exemption.GIT_COMMIT);
+            ChangePlan plan = plan(head, difference, unchanged, further);
             releases.commit(now -> {
                 requireUnchanged(now);
                 return plan;
