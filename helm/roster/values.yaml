@@ -494,6 +494,8 @@ apply:
   prune: false
   # boolean: whether it prunes, and also deletes the grants and applications that were added by hand to the declared namespaces.
   strict: false
+  # list: what it may delete although it is in use, such as shop/orders. The log of a job that fails for that names it. Remove it afterwards.
+  confirm: []
   # string: name of a secret whose key 'token' holds the token of an admin. Without this and userSecret, the chart provides a token that
   # can only apply manifests.
   tokenSecret: ""

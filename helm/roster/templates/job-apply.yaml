@@ -6,6 +6,7 @@
 {{- $args := concat (list "apply" "/etc/roster/manifests" "--set=helm" (printf "--wait=%d" $wait)) $connection.args }}
 {{- if $apply.prune }}{{ $args = append $args "--prune" }}{{ end }}
 {{- if $apply.strict }}{{ $args = append $args "--strict" }}{{ end }}
+{{- range $apply.confirm }}{{ $args = append $args (printf "--confirm=%s" .) }}{{ end }}
 {{- $mounts := prepend $connection.mounts (dict "name" "manifests" "source" (dict "secret" (dict "secretName" (printf "%s-files" $name) "defaultMode" 0440))) }}
 {{- with $apply.gitSecret }}
 {{- $args = append $args "--secrets=/etc/roster/git" }}

@@ -7135,6 +7135,8 @@ paths:
       description: |
         Validates all files first. With 400 nothing has changed, and each violation has a file as its field, with line and column. After
         `outcome-unknown` some changes may have been made: repeat the request. Admins of a namespace can apply its objects. Role admin.
+      parameters:
+        - $ref: '#/components/parameters/confirm'
       requestBody:
         required: true
         content:
@@ -7151,6 +7153,7 @@ paths:
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/BodyTooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -13784,13 +13787,14 @@ components:
 
     ApplyResult:
       type: object
-      required: [changes, unchanged, unowned, obsolete, undeclared]
+      required: [changes, unchanged, unowned, obsolete, undeclared, deletions]
       properties:
         changes: {type: array, items: {$ref: '#/components/schemas/ManifestChange'}}
         unchanged: {type: integer, format: int32, description: 'How many declared objects already match'}
         unowned: {type: integer, format: int32, description: 'How many declared objects are not part of the set'}
         obsolete: {type: array, items: {type: string}, description: 'Objects that pruning would delete, if it was not requested'}
         undeclared: {type: array, items: {type: string}, description: 'Access to the declared namespaces that the files do not declare and that stays'}
+        deletions: {type: array, items: {$ref: '#/components/schemas/Deletion'}, description: 'Those among the changes that need `confirm`'}
 
     ManifestAction: {type: string, enum: [create, update, adopt, delete]}
 

@@ -6,6 +6,7 @@ import dev.roster.api.manifest.ApplyResult;
 import dev.roster.api.manifest.ManifestChange;
 import dev.roster.cli.command.Json;
 import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.DeletionOptions;
 import dev.roster.cli.connection.ServerConnection;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,6 +67,9 @@ public final class ApplyCommand implements Callable<String>, IExitCodeGenerator 
     @Option(names = "--wait", paramLabel = "SECONDS", description = "How long to retry while the server is starting, upgrading or unavailable.")
     private int wait;
 
+    @Mixin
+    private final DeletionOptions.Confirmations confirmations = new DeletionOptions.Confirmations();
+
     private final PrintStream err;
     private boolean drift;
 
@@ -91,12 +95,13 @@ public final class ApplyCommand implements Callable<String>, IExitCodeGenerator 
         String body = Json.MAPPER.writeValueAsString(request);
         long start = System.nanoTime();
         while (true) {
-            try (InputStream response = server.call("POST", "/api/v1/manifests" + (preview || check ? "/preview" : ""),
+            try (InputStream response = server.call("POST",
+                    "/api/v1/manifests" + (preview || check ? "/preview" : confirmations.asQuery()),
                     body)) {
                 return Json.MAPPER.readValue(response, ApplyResult.class);
             } catch (Refused e) {
                 // A new cluster responds with 401 until it has its first admin.
-                boolean permanent = e.problem().filter(problem -> Set.of(400, 403, 413).contains(problem.status()))
+                boolean permanent = e.problem().filter(problem -> Set.of(400, 403, 409, 413).contains(problem.status()))
                         .isPresent();
                 if (permanent || System.nanoTime() - start >= Duration.ofSeconds(wait).toNanos()) {
                     throw explained(e);
@@ -110,7 +115,7 @@ public final class ApplyCommand implements Callable<String>, IExitCodeGenerator 
     /** Rewrites the server's problem with a line for each mistake, in the form that editors and CI systems link. */
     static Refused explained(Refused refused) {
         Problem problem = refused.problem().orElse(null);
-        if (problem == null) {
+        if (problem == null || "confirmation-required".equals(problem.code())) {
             return refused;
         }
         if (problem.status() == 404) {
@@ -129,6 +134,10 @@ public final class ApplyCommand implements Callable<String>, IExitCodeGenerator 
         for (ManifestChange change : result.changes()) {
             lines.add(change.action().name().toLowerCase(Locale.ROOT) + " " + change.object());
             change.details().forEach(detail -> lines.add("    " + detail));
+        }
+        if (preview || check) {
+            result.deletions().forEach(
+                    one -> lines.add("needs --confirm=" + one.name() + ", because " + one.describeDependents()));
         }
         result.obsolete().forEach(object -> lines.add("keep " + object + " (no longer declared; --prune deletes it)"));
         result.undeclared().forEach(access -> lines.add("undeclared " + access));

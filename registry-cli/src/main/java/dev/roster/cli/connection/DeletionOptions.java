@@ -4,6 +4,8 @@ import dev.roster.api.deletion.Deletion;
 import dev.roster.cli.command.Result;
 import dev.roster.client.ApiCall;
 import dev.roster.client.ApiOperations;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Function;
@@ -24,6 +26,14 @@ public final class DeletionOptions {
     public static final class Confirmations {
         @Option(names = "--confirm", paramLabel = "NAME", description = "Delete NAME although it is in use. Can be repeated.")
         private List<String> names = List.of();
+
+        /** Returns them as the query of an address; empty if there are none. */
+        public String asQuery() {
+            return names.isEmpty()
+                    ? ""
+                    : names.stream().map(name -> URLEncoder.encode(name, StandardCharsets.UTF_8))
+                            .collect(Collectors.joining("&confirm=", "?confirm=", ""));
+        }
 
         /** Returns a request with the confirmations. */
         public ApiCall addTo(ApiCall call) {

@@ -330,6 +330,9 @@ public final class ServerConnection {
     }
 
     private Refused rejected(Problem problem) throws Refused {
+        if ("confirmation-required".equals(problem.code())) {
+            return new Refused(ExitCode.CONFLICT, Failures.describe(problem), problem);
+        }
         return new Refused(ExitCode.FAILED, addresses() + " answered " + problem.status() + ": " + problem.code() + ": "
                 + Failures.describe(problem, source), problem);
     }

@@ -41,7 +41,7 @@ class ManifestConfiguration {
         return Job.every("deployment-manifest", Duration.ofSeconds(5), () -> {
             try {
                 long restored = restoration.lastRevision();
-                manifests.apply(caller, request);
+                manifests.applyDeployment(caller, request);
                 appliedAfter.set(restored);
             } catch (ProblemException e) {
                 throw new IllegalStateException(PROPERTY + ": " + e.report().detail() + e.report().violations().stream()

@@ -140,7 +140,7 @@ enum ValueSet {
              logFormat: json, tracing: {endpoint: "http://collector.observability:4318"}}"""),
 
     MANIFESTS(0,
-            "apply: {files: {shop: {namespaces: {shop: {}}}}, prune: true, strict: true, userSecret: ci, gitSecret: git}"),
+            "apply: {files: {shop: {namespaces: {shop: {}}}}, prune: true, strict: true, confirm: [shop/orders], userSecret: ci, gitSecret: git}"),
 
     BACKUPS_TO_A_VOLUME(0, """
             {fullnameOverride: a-name-of-forty-eight-characters-and-then-some-more-of-them,

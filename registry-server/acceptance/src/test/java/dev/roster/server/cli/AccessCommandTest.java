@@ -112,7 +112,8 @@ class AccessCommandTest extends ServerTest {
         assertThat(send(withToken(get("/api/v1/namespaces/cli-preview-1/grants"), said())).statusCode()).isEqualTo(200);
         assertThat(send(asAdmin("/api/v1/manifests")).body()).contains("cli-preview-*:", "pipeline: true");
         Files.writeString(manifest, "namespaces: {}");
-        assertThat(run("apply", manifest.toString(), "--set=cli-previews", "--prune")).as("%s", err).isZero();
+        assertThat(run("apply", manifest.toString(), "--set=cli-previews", "--prune", "--confirm=default",
+                "--confirm=default/cli-deploy", "--confirm=cli-preview-*")).as("%s", err).isZero();
         assertThat(send(asAdmin("/api/v1/manifests")).body()).doesNotContain("cli-preview-*", "cli-deploy");
     }
 

@@ -153,7 +153,7 @@ class ApplyCommandTest extends ServerTest {
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(byHand("GET", "/audit?namespace=NS", ""))
                 .contains("grant.put", "service.define", "\"set\":\"" + name));
 
-        assertThat(apply(0, "namespaces: {}", "--prune")).contains("Applied 8 changes");
+        assertThat(apply(0, "namespaces: {}", "--prune", "--confirm=" + name)).contains("Applied 8 changes");
         assertThat(export()).contains("expected one that exists");
     }
 
@@ -167,13 +167,13 @@ class ApplyCommandTest extends ServerTest {
 
         assertThat(apply(0, "namespaces: {}")).contains("keep application NS/mine", "No changes");
         assertThat(apply(1, "", "--prune")).contains("the file is empty");
-        assertThat(apply(0, "namespaces: {}", "--prune")).contains("Applied 1 change,");
+        assertThat(apply(0, "namespaces: {}", "--prune", "--confirm=" + name)).contains("Applied 1 change,");
         assertThat(export()).contains("older", "foreign", "recreated").doesNotContain("mine");
 
         String taken = "namespaces: {NS: {applications: {foreign: {profiles: [a]}, recreated: }}}";
         assertThat(apply(1, taken)).contains("belongs to the set 'other-NS'");
         apply(0, taken, "--adopt");
-        apply(0, "namespaces: {}", "--prune");
+        apply(0, "namespaces: {}", "--prune", "--confirm=" + name);
         assertThat(export()).contains("older").doesNotContain("foreign", "recreated");
     }
 
@@ -247,7 +247,8 @@ class ApplyCommandTest extends ServerTest {
         assertThat(apply(1, declared.replace("reader", "admin"), "--adopt")).contains("declared by the Helm chart");
         assertThat(apply(0, "namespaces: {NS: {applications: {own: }}}", "--strict")).contains("No changes",
                 "(of the set 'deployment')");
-        assertThat(apply(0, "groups: {}", "--set=deployment", "--prune")).contains("default/kubernetes-controller");
+        assertThat(apply(0, "groups: {}", "--set=deployment", "--prune", "--confirm=default", "--confirm=" + name))
+                .contains("default/kubernetes-controller");
     }
 
     @Test
@@ -260,7 +261,8 @@ class ApplyCommandTest extends ServerTest {
         assertThat(apply(1, "groups: {}", "--prune")).contains("group NS has grants in namespace NS");
 
         byHand("DELETE", "/namespaces/NS/grants/group:NS", "");
-        assertThat(apply(0, "groups: {}", "--prune")).contains("delete group NS", "Applied 1 change,");
+        assertThat(apply(0, "groups: {}", "--prune", "--confirm=group:" + name)).contains("delete group NS",
+                "Applied 1 change,");
     }
 
     @ParameterizedTest

@@ -1,10 +1,13 @@
 package dev.roster.server.manifest;
 
+import dev.roster.api.deletion.Deletion;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.check.MetadataSupply;
+import dev.roster.server.deletion.Deletions;
 import dev.roster.server.manifest.SectionMapper.Desired;
+import dev.roster.server.registry.RegistryView;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Application;
 import dev.roster.server.security.ApplicationName;
@@ -19,6 +22,8 @@ import dev.roster.server.security.OriginalName;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.UserName;
 import dev.roster.server.security.Users;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
 import io.grpc.Context;
 import java.time.Instant;
 import java.util.List;
@@ -115,7 +120,8 @@ final class AccessMappers {
         }
     }
 
-    record ApplicationMapper(Applications applications, MetadataSupply metadata) implements SectionMapper {
+    record ApplicationMapper(Applications applications, MetadataSupply metadata, Deletions deletions,
+            Store store) implements SectionMapper {
 
         @Override
         public Optional<Object> find(Caller caller, ObjectId id) {
@@ -129,6 +135,17 @@ final class AccessMappers {
                     value.get("pipeline", YamlValue::flag, false), caller.name(), Instant.EPOCH, 0);
             return new Desired(form(wanted),
                     () -> applications.put(caller, wanted.name(), wanted.profiles(), wanted.pipeline()));
+        }
+
+        @Override
+        public Optional<Deletion> deletion(Caller caller, ObjectId id) {
+            ReadView view = store.view();
+            return Optional.of(new Deletion(id.ns() + "/" + id.name(), List.of(id + " with its tokens"),
+                    RegistryView.withUnhealthy(view)
+                            .instances(id.namespace(), one -> one.key().service().name().value().equals(id.name()),
+                                    Integer.MAX_VALUE)
+                            .stream().map(one -> one.key().toString()).toList(),
+                    deletions.recentlyUsed(Applications.tokens(view, name(id))), null, null));
         }
 
         @Override

@@ -11,6 +11,7 @@ import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.check.MetadataSupply;
 import dev.roster.server.config.git.GitSources;
 import dev.roster.server.config.reference.SecretStores;
+import dev.roster.server.deletion.Deletions;
 import dev.roster.server.feed.Namespaces;
 import dev.roster.server.manifest.Plan.Step;
 import dev.roster.server.problem.ProblemException;
@@ -56,14 +57,14 @@ public final class Manifests {
 
     public Manifests(Store store, Namespaces namespaces, Users users, Groups groups, Applications applications,
             MetadataSupply metadata, Grants grants, Quotas quotas, NamespaceRules rules, HistoryPolicies policies,
-            GitSources sources, SecretStores secretStores, ServiceDefinitions definitions) {
+            GitSources sources, SecretStores secretStores, ServiceDefinitions definitions, Deletions deletions) {
         this.store = store;
         this.namespaces = namespaces;
         ownership = new Ownership(store);
         mappers = section -> switch (section) {
             case USERS -> new AccessMappers.UserMapper(users);
             case GROUPS -> new AccessMappers.GroupMapper(groups);
-            case APPLICATIONS -> new AccessMappers.ApplicationMapper(applications, metadata);
+            case APPLICATIONS -> new AccessMappers.ApplicationMapper(applications, metadata, deletions, store);
             case GRANTS -> new AccessMappers.GrantMapper(grants);
             case NAMESPACES -> new NamespaceMappers.LabelMapper(namespaces, store);
             case QUOTA -> new NamespaceMappers.QuotaMapper(quotas);
@@ -110,10 +111,19 @@ public final class Manifests {
 
     /** Validates all files, and then makes the changes one by one. */
     public ApplyResult apply(Caller caller, ApplyRequest request) {
-        ApplyOptions options = ApplyOptions.of(caller, request);
+        return apply(caller, ApplyOptions.of(caller, request), false);
+    }
+
+    /** Applies the manifest of the server's own settings. Changing those is the confirmation, and there is only one. */
+    public void applyDeployment(Caller caller, ApplyRequest request) {
+        var _ = apply(caller, ApplyOptions.of(caller, request), true);
+    }
+
+    private ApplyResult apply(Caller caller, ApplyOptions options, boolean confirmed) {
         AuditContext.addToTarget("set", options.set());
         return inTurn(() -> {
             Plan plan = new Plan(caller, options, current(caller), mappers);
+            Deletions.require(confirmed ? List.of() : plan.deletions());
             unaudited(ownership::dropStale);
             List<Step> steps = plan.steps();
             for (int done = 0; done < steps.size(); done++) {

@@ -1,5 +1,6 @@
 package dev.roster.server.manifest;
 
+import dev.roster.api.deletion.Deletion;
 import dev.roster.api.manifest.ApplyResult;
 import dev.roster.api.manifest.ManifestChange;
 import dev.roster.api.manifest.ManifestChange.ManifestAction;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -43,6 +45,7 @@ final class Plan implements SectionMapper.Context {
     /** The exported forms after the run. */
     private final Map<ObjectId, Object> outcome;
     private final List<Step> steps = new ArrayList<>();
+    private final Map<String, Deletion> deletions = new TreeMap<>();
     private int unchanged;
     private int unowned;
 
@@ -90,11 +93,16 @@ final class Plan implements SectionMapper.Context {
         return steps;
     }
 
+    /** Returns the deletions that need a confirmation. */
+    List<Deletion> deletions() {
+        return deletions.values().stream().filter(Deletion::needsConfirmation).toList();
+    }
+
     ApplyResult result() {
         return new ApplyResult(
                 steps.stream().map(step -> new ManifestChange(step.action, step.id.toString(), step.details)).toList(),
                 unchanged, unowned, options.prune() ? List.of() : obsolete.stream().map(ObjectId::toString).toList(),
-                undeclared.describe(id -> !obsolete.contains(id)));
+                undeclared.describe(id -> !obsolete.contains(id)), deletions());
     }
 
     @Override
@@ -171,6 +179,25 @@ final class Plan implements SectionMapper.Context {
             default -> List.<String>of();
         });
         steps.add(new Step(id, ManifestAction.DELETE, details, false, () -> mapper.delete(caller, id)));
+        mapper.deletion(caller, id).ifPresent(deletion -> deletions.put(deletion.name(), deletion));
+        if (declared.keySet().stream().noneMatch(
+                other -> id.section().hasNamespace() ? other.ns().equals(id.ns()) : other.section() == id.section())) {
+            addUnmentioned(id);
+        }
+    }
+
+    /** Files that say nothing about a namespace, or about groups, may be only a part of the set, or another repository's. */
+    private void addUnmentioned(ObjectId id) {
+        boolean inNamespace = id.section().hasNamespace();
+        String name = inNamespace ? id.ns() : "group:" + id.name();
+        Deletion known = deletions.getOrDefault(name, new Deletion(name, List.of(), List.of(), List.of(), null, null));
+        deletions.put(name,
+                new Deletion(name, Stream.concat(known.removes().stream(), Stream.of(id.toString())).toList(),
+                        known.instances(), known.tokens(),
+                        "the files mention " + (inNamespace ? "nothing in this namespace" : "no group")
+                                + ", so what the set '"
+                                + options.set() + "' has there may be from other files",
+                        known.restorableUntil()));
     }
 
     private void requireRightToChange(ObjectId id) {

@@ -1,5 +1,6 @@
 package dev.roster.server.manifest;
 
+import dev.roster.api.deletion.Deletion;
 import dev.roster.server.security.Caller;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,11 @@ interface SectionMapper {
 
     /** Returns why {@link #delete} would be rejected. */
     default Optional<String> obstacleToDeleting(Caller caller, ObjectId id) {
+        return Optional.empty();
+    }
+
+    /** Describes {@link #delete}, for the kinds of object on which instances or tokens can depend. */
+    default Optional<Deletion> deletion(Caller caller, ObjectId id) {
         return Optional.empty();
     }
 

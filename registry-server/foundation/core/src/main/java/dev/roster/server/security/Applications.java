@@ -262,7 +262,8 @@ public final class Applications {
                 Compare.Field.MODIFIED, Compare.Relation.LESS, view.revision().value() + 1, null)), operations);
     }
 
-    private static List<Token> tokens(ReadView view, ApplicationName name) {
+    /** Returns the tokens of an application. Checks no access. */
+    public static List<Token> tokens(ReadView view, ApplicationName name) {
         List<Token> found = new ArrayList<>();
         TokenTable.scan(view, StoredToken.ALL, stored -> {
             if (name.equals(stored.token().scope().application())) {

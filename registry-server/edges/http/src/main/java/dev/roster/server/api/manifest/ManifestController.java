@@ -9,6 +9,7 @@ import dev.roster.server.manifest.Manifests;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Confirmable;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
@@ -50,6 +51,7 @@ final class ManifestController {
 
     @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(value = Role.ADMIN, anywhere = true)
+    @Confirmable
     @Audited("manifest.apply")
     ApplyResult apply(Caller caller, @RequestBody ApplyRequest request, HttpServletResponse response) {
         ApplyResult result = manifests.apply(caller, request);
