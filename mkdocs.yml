@@ -74,6 +74,7 @@ nav:
           - guides/feature-flags.md
           - guides/secrets.md
           - guides/secret-stores.md
+          - guides/environments.md
           - guides/promotion.md
           - guides/undo.md
           - guides/import-export.md

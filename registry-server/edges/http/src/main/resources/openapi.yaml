@@ -26,6 +26,7 @@ security:
 tags:
   - {name: registry, description: Services and their instances}
   - {name: configuration, description: Documents with their versions}
+  - {name: environments, description: Namespaces as a whole}
   - {name: flags, description: Feature flags}
   - {name: overview, description: 'Services, configuration and coordination together'}
   - {name: watch, description: One stream of all changes}
@@ -40,7 +41,7 @@ paths:
       operationId: listNamespaces
       tags: [registry, configuration]
       summary: List namespaces
-      description: Those that hold an instance, an item or a key, and `default`. Role reader.
+      description: The names of the environments. Role reader.
       parameters:
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
@@ -55,6 +56,196 @@ paths:
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/environments:
+    get:
+      operationId: listEnvironments
+      tags: [environments]
+      summary: List environments
+      description: |
+        Those in which the caller may read something. Role reader.
+      parameters:
+        - {name: deleted, in: query, description: Also those that the caller could undelete, schema: {type: boolean, default: false}}
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The environments in their order, on one page
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EnvironmentPage'}
+              example: {revision: 42, items: [{name: staging, order: 40, production: false, copiesMayTake: [secrets]}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/environments/{environment}:
+    get:
+      operationId: getEnvironment
+      tags: [environments]
+      summary: Get an environment
+      description: |
+        Role reader.
+      parameters:
+        - $ref: '#/components/parameters/environment'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The environment
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Environment'}
+              example: {name: staging, order: 40, production: false, copiesMayTake: [secrets]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/EnvironmentNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putEnvironment
+      tags: [environments]
+      summary: Create or change an environment
+      description: |
+        Role admin; changing `production` needs a global admin. Giving an environment that is in use its first expiry
+        needs `confirm`, and so does creating one while a deleted one of that name, which had no expiry, could be undeleted.
+      parameters:
+        - $ref: '#/components/parameters/environment'
+        - $ref: '#/components/parameters/confirm'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EnvironmentSettings'}
+            example: {order: 40}
+      responses:
+        '200':
+          description: Changed
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Environment'}
+              example: {name: staging, order: 40, production: false, copiesMayTake: [secrets]}
+        '201':
+          description: Created
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Environment'}
+              example: {name: staging, order: 40, production: false, copiesMayTake: [secrets]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: deleteEnvironment
+      tags: [environments]
+      summary: Delete an environment
+      description: |
+        Revokes its tokens, removes its running instances, and denies every request for it. Role admin; a production
+        environment needs a global admin.
+      parameters:
+        - $ref: '#/components/parameters/environment'
+        - $ref: '#/components/parameters/previewDeletion'
+        - $ref: '#/components/parameters/confirm'
+        - {name: purge, in: query, description: 'Remove its data at once, also if it is already deleted', schema: {type: boolean, default: false}}
+      responses:
+        '200':
+          description: What went, or would go
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Deletion'}
+              example: {name: pr-12, removes: ['environment pr-12 with its settings, history and grants', 3 items], instances: [], tokens: []}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/EnvironmentNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/environments/{environment}/copy:
+    post:
+      operationId: copyEnvironment
+      tags: [environments]
+      summary: Create an environment as a copy
+      description: |
+        The target must be new or empty, or have an expiry: then it gets only what it lacks, and the new expiry. Role
+        admin in the target, and reader in the source.
+      parameters:
+        - $ref: '#/components/parameters/environment'
+        - $ref: '#/components/parameters/confirm'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EnvironmentCopyRequest'}
+            example: {from: staging, ttl: P3D, tokens: true}
+      responses:
+        '200':
+          description: The target existed
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EnvironmentCopy'}
+              example: {environment: {name: pr-12, order: 0, production: false, expiresAt: '2027-01-11T09:00:00Z', copiesMayTake: []}, existed: true, items: 3, leftOut: [], tokens: {}}
+        '201':
+          description: Created
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EnvironmentCopy'}
+              example: {environment: {name: pr-12, order: 0, production: false, expiresAt: '2027-01-11T09:00:00Z', copiesMayTake: []}, existed: false, items: 3, leftOut: [], tokens: {}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/EnvironmentNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/environments/{environment}/undelete:
+    post:
+      operationId: undeleteEnvironment
+      tags: [environments]
+      summary: Bring a deleted environment back
+      description: |
+        Its tokens stay revoked. Role admin.
+      parameters:
+        - $ref: '#/components/parameters/environment'
+      responses:
+        '200':
+          description: The environment
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Environment'}
+              example: {name: staging, order: 40, production: false, copiesMayTake: [secrets]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/EnvironmentNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -9535,6 +9726,13 @@ components:
       description: A namespace or, for global admins, a pattern such as `pr-*`, which matches no production environment
       schema: {type: string, pattern: '^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9*])?$'}
       example: default
+    environment:
+      name: environment
+      in: path
+      required: true
+      description: The name of its namespace
+      schema: {type: string, maxLength: 63}
+      example: pr-12
     previewDeletion:
       name: preview
       in: query
@@ -9956,7 +10154,10 @@ components:
       headers: {WWW-Authenticate: {$ref: '#/components/headers/WWW-Authenticate'}}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Forbidden:
-      description: '`forbidden`: the role of the caller is too small; `detail` names the role needed and the role held'
+      description: '`forbidden`: the role of the caller is too small; `detail` names the role needed and the role held, or says that the environment was deleted'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    EnvironmentNotFound:
+      description: '`environment-not-found`: it does not exist, or can no longer be undeleted'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InstanceNotFound:
       description: '`instance-not-found`: it is not registered, or its time to live has run out'
@@ -14053,6 +14254,57 @@ components:
         own: {type: boolean, description: As in the inspection}
         replacedState: {type: string, description: 'The backup of the state before, on the member that took the request'}
 
+    Environment:
+      type: object
+      required: [name, order, production, copiesMayTake]
+      properties:
+        name: {type: string}
+        order: {type: integer, format: int32, description: 'Its place on the way of a change; lower comes first'}
+        production: {type: boolean, description: 'No pattern of a grant matches a production environment'}
+        expiresAt: {type: string, format: date-time, description: When it deletes itself}
+        copiesMayTake: {type: array, items: {$ref: '#/components/schemas/EnvironmentExtra'}, description: 'What every copy of it brings along'}
+        createdAt: {type: string, format: date-time}
+        createdBy: {type: string}
+        deletedAt: {type: string, format: date-time}
+        restorableUntil: {type: string, format: date-time}
+    EnvironmentExtra:
+      type: string
+      description: What a copy brings only if an admin of its source allows it
+      enum: [secrets, secret_stores, git, grants]
+    EnvironmentPage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/Environment'}}
+        nextCursor: {type: string}
+    EnvironmentSettings:
+      type: object
+      additionalProperties: false
+      description: An absent field keeps its value
+      properties:
+        order: {type: integer, format: int32, minimum: 0, maximum: 1000}
+        production: {type: boolean}
+        ttl: {type: string, format: duration, description: 'The time from now to its expiry, at most 366 days; zero removes the expiry'}
+        copiesMayTake: {type: array, items: {$ref: '#/components/schemas/EnvironmentExtra'}, description: 'What every copy of it brings along'}
+    EnvironmentCopyRequest:
+      type: object
+      additionalProperties: false
+      required: [from]
+      properties:
+        from: {type: string}
+        ttl: {type: string, format: duration, description: 'The time from now to the expiry of the copy'}
+        include: {type: array, items: {$ref: '#/components/schemas/EnvironmentExtra'}, description: 'What comes along; by default all that the source allows'}
+        tokens: {type: boolean, default: false, description: Whether each application gets a new token}
+    EnvironmentCopy:
+      type: object
+      required: [environment, existed, items, leftOut, tokens]
+      properties:
+        environment: {$ref: '#/components/schemas/Environment'}
+        existed: {type: boolean}
+        items: {type: integer, format: int32, description: How many items were added}
+        leftOut: {type: array, items: {type: string}, description: What the copy was not allowed to take}
+        tokens: {type: object, additionalProperties: {type: string}, description: 'The new tokens by application; they are shown only here'}
     NamespacePage:
       type: object
       required: [revision, items]
@@ -14302,6 +14554,7 @@ components:
             - forbidden
             - cross-site-request
             - not-found
+            - environment-not-found
             - instance-not-found
             - service-not-found
             - check-not-found

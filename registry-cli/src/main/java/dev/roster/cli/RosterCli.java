@@ -18,6 +18,7 @@ import dev.roster.cli.config.ConfigCommand;
 import dev.roster.cli.connection.ContextCommand;
 import dev.roster.cli.connection.LoginCommand;
 import dev.roster.cli.connection.LogoutCommand;
+import dev.roster.cli.environment.EnvCommand;
 import dev.roster.cli.flag.FlagCommand;
 import dev.roster.cli.git.GitCommand;
 import dev.roster.cli.key.KeyCommand;
@@ -77,6 +78,7 @@ public final class RosterCli {
         all.put("logout", LogoutCommand::new);
         all.put("context", () -> new ContextCommand(terminal));
         all.put("completion", CompletionCommand::new);
+        all.put("env", () -> new EnvCommand());
         all.put("app", AppCommand::new);
         all.put("token", () -> new TokenCommand());
         all.put("access", AccessCommand::new);

@@ -16,7 +16,7 @@ final class ServerClasses {
 
     /** What any package may use. */
     private static final List<String> PLATFORM = List.of("java..", "javax.crypto..", "org.jspecify..", "org.slf4j..",
-            "dev.roster.internal", "dev.roster.api.deletion", in("deletion"),
+            "dev.roster.internal", "dev.roster.api.deletion", in("deletion"), in("environment"),
             in("platform"), in("file"));
 
     private ServerClasses() {}

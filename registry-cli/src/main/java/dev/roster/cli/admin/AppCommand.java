@@ -135,7 +135,8 @@ public final class AppCommand implements Callable<String> {
     }
 
     /** Creates the file with owner-only permissions from the start. */
-    private static void write(Path file, String secret) throws IOException, Refused {
+    /** Saves a token in a new file that only its owner can read. */
+    public static void write(Path file, String secret) throws IOException, Refused {
         try {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (UnsupportedOperationException e) {

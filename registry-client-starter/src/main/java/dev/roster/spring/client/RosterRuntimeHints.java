@@ -179,6 +179,10 @@ import dev.roster.api.coordination.SignOfLife;
 import dev.roster.api.coordination.ValueRequest;
 import dev.roster.api.deletion.Deletion;
 import dev.roster.api.deletion.DependentToken;
+import dev.roster.api.environment.Environment;
+import dev.roster.api.environment.EnvironmentCopy;
+import dev.roster.api.environment.EnvironmentCopyRequest;
+import dev.roster.api.environment.EnvironmentSettings;
 import dev.roster.api.federation.DataCenters;
 import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;
@@ -359,6 +363,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             RequiredProperty.class,
             ForecastRequest.class, ForecastGroup.class, PropertyForecast.class, PublishRequest.class,
             NamedSecret.class, ProposedSecret.class, SecretChangeRequest.class, SecretChanged.class,
+            Environment.class, EnvironmentSettings.class, EnvironmentCopy.class, EnvironmentCopyRequest.class,
             Deletion.class, DependentToken.class, SecretMoveRequest.class, SecretMoved.class, ReferenceStatus.class,
             SecretStore.class,
             SecretStoreRequest.class, StoreAccess.class,

@@ -7,6 +7,7 @@ import dev.roster.server.admission.RevisionSource;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.environment.DeletedEnvironments;
 import dev.roster.server.inventory.ProtocolClients;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.ProtectedMode;
@@ -25,6 +26,7 @@ import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Authenticator;
 import dev.roster.server.security.CallerResolver;
+import dev.roster.server.security.EnvironmentAuthenticator;
 import dev.roster.server.security.LoginRequirements;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Tickets;
@@ -69,8 +71,9 @@ class ProtocolConfiguration {
 
     @Bean
     CallerCache knownCallers(Tickets tickets, Authenticator authenticator, ProtocolProperties properties,
-            LoginRequirements logins, RevisionSource revisions) {
-        return new CallerCache(tickets.over(authenticator), properties.anonymous(), logins, revisions);
+            LoginRequirements logins, RevisionSource revisions, DeletedEnvironments deleted) {
+        return new CallerCache(new EnvironmentAuthenticator(tickets.over(authenticator), deleted),
+                properties.anonymous(), logins, revisions);
     }
 
     @Bean

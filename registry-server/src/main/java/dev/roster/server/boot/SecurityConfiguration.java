@@ -3,6 +3,7 @@ package dev.roster.server.boot;
 import dev.roster.server.audit.sink.AuditAppenders;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.deletion.Deletions;
+import dev.roster.server.environment.DeletedEnvironments;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.FirstAdminTask;
 import dev.roster.server.lifecycle.StartReport;
@@ -16,6 +17,7 @@ import dev.roster.server.security.CallerResolver;
 import dev.roster.server.security.ConsoleSessions;
 import dev.roster.server.security.Directory;
 import dev.roster.server.security.DirectoryAuthenticator;
+import dev.roster.server.security.EnvironmentAuthenticator;
 import dev.roster.server.security.FirstAdmin;
 import dev.roster.server.security.Grants;
 import dev.roster.server.security.Groups;
@@ -138,7 +140,7 @@ class SecurityConfiguration {
         @Bean
         Authenticator authenticator(Store store, CallerResolver callers, PasswordHasher hasher, AuditLog audit,
                 SecureRandom random, InstantSource clock, FirstAdminTask firstAdmin, List<Provider> providers,
-                Optional<Directory> directory) {
+                Optional<Directory> directory, DeletedEnvironments deleted) {
             int permits = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
             Authenticator users = new StoreAuthenticator(store, callers, hasher, audit, random, clock, Thread::sleep,
                     permits, firstAdmin::isSettled);
@@ -149,7 +151,7 @@ class SecurityConfiguration {
             Authenticator all = providers.isEmpty()
                     ? own
                     : new ProviderAuthenticator(own, providers, store, callers, firstAdmin::isSettled);
-            return new AccountAuthenticator(all, store, callers, clock);
+            return new EnvironmentAuthenticator(new AccountAuthenticator(all, store, callers, clock), deleted);
         }
 
         @Bean
@@ -185,8 +187,8 @@ class SecurityConfiguration {
     static class Open {
 
         @Bean
-        Authenticator authenticator() {
-            return Authenticator.open();
+        Authenticator authenticator(DeletedEnvironments deleted) {
+            return new EnvironmentAuthenticator(Authenticator.open(), deleted);
         }
 
         @Bean

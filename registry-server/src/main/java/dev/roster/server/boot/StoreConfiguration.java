@@ -15,6 +15,8 @@ import dev.roster.server.cluster.Peers;
 import dev.roster.server.cluster.bootstrap.ClusterMembers;
 import dev.roster.server.cluster.bootstrap.UrlDiscovery;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.environment.Environment;
+import dev.roster.server.environment.EnvironmentGate;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.EngineMembers;
 import dev.roster.server.lifecycle.GracefulLeave;
@@ -25,6 +27,7 @@ import dev.roster.server.lifecycle.MemberRejoin;
 import dev.roster.server.lifecycle.ServedContext;
 import dev.roster.server.registry.HeldLeases;
 import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
 import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.security.audit.AuditedStore;
 import dev.roster.server.settings.DataDirectory;
@@ -233,8 +236,10 @@ class StoreConfiguration {
 
     @Bean
     Store store(Replicator replicator, @Qualifier("watchExecutor") Executor watchExecutor, Reserve reserve,
-            DiskReserve disk, SpaceCensus census, AuditWriter audit, Optional<Commits> traced) {
-        Store gated = new UpgradeGate(new ReplicatedStore(replicator, watchExecutor));
+            DiskReserve disk, SpaceCensus census, AuditWriter audit, Optional<Commits> traced, InstantSource clock) {
+        Store gated = new EnvironmentGate(new UpgradeGate(new ReplicatedStore(replicator, watchExecutor)),
+                name -> Environment.suggested(name, clock.instant(),
+                        AuditContext.caller().map(Caller::name).orElse(null)));
         Store store = new AuditedStore(new ReservingStore(gated, reserve, disk, census), audit);
         return traced.isPresent() ? new TracedStore(store, traced.get()) : store;
     }

@@ -20,6 +20,7 @@ import dev.roster.server.config.reference.NewerValues;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.environment.Environment;
 import dev.roster.server.registry.LiveInstances;
 import dev.roster.server.rollout.canary.Canaries;
 import dev.roster.server.rollout.routing.CanaryKeys;
@@ -46,6 +47,9 @@ public final class RestoreRules implements Restoration.Rules {
     @Override
     public void apply(NextState next) {
         keepProcessesAndSecrets(next);
+        if (next.isOwn()) {
+            keepEnvironments(next);
+        }
         ReadView backup = next.view();
         // Another cluster's backup agrees with its own stops.
         ReadView stops = next.isOwn() ? next.present() : backup;
@@ -85,6 +89,17 @@ public final class RestoreRules implements Restoration.Rules {
         }
         NewerValues values = new NewerValues(vault, next.view(), next.present());
         next.forEach(backup, ReferenceValues.ALL, stored -> values.of(stored, next.backupRevision()));
+    }
+
+    /** Settings and deletions stay. An environment whose data was removed comes back as in the backup. */
+    private static void keepEnvironments(NextState next) {
+        ReadView backup = next.view();
+        next.forEach(next.present(), Environment.ALL, stored -> {
+            Environment present = Environment.read(stored);
+            return present.deleted() == null || present.isRestorable() || backup.find(stored.key()).isEmpty()
+                    ? List.of(present.put())
+                    : List.of();
+        });
     }
 
     private void keepFlagsDisabled(NextState next) {

@@ -59,7 +59,9 @@ class AccessTableTest extends ServerTest {
             POST /api/v1/namespaces/{namespace}/config-metadata/{application} | | {"properties":[{"name":"a"}]}
             POST /api/v1/namespaces/{namespace}/config-metadata/{application}/supplied/files | | {"properties":[{"name":"a"}]}
             PUT /api/v1/namespaces/{namespace}/configs/{item}/schema | item=checked If-Match=*
+            DELETE /api/v1/environments/{environment} | preview=true
             GET /api/v1/config-search | text=Hello
+            POST /api/v1/environments/{environment}/copy | | {"from":"access-source","ttl":"P1D"}
             GET /api/v1/namespaces/{namespace}/configs/{item}/gray-releases/{version} | item=gray version=2
             POST /api/v1/namespaces/{namespace}/configs/{item}/gray-releases/{version}/actions | item=gray version=2 If-Match=*
             POST /api/v1/namespaces/{namespace}/configs/{item}/gray-releases | item=canary If-Match=*
@@ -151,7 +153,8 @@ class AccessTableTest extends ServerTest {
                 String operation = row.replaceAll("\\s+[\\d ]+$", "").replaceAll("\\s+", " ").replace(" /",
                         " /api/v1/");
                 Answer answer = ask(operation, values);
-                boolean mayAsk = !row.endsWith(" 403") && !operation.contains("{namespace}");
+                boolean mayAsk = !row.endsWith(" 403") && !operation.contains("{namespace}")
+                        && !operation.contains("{environment}");
                 // The last column is the admin of another namespace; 401 there is the check of a webhook's signature.
                 boolean denied = answer.status() == 403
                         || (answer.status() >= 400 && row.endsWith(" " + answer.status()));
@@ -229,7 +232,7 @@ class AccessTableTest extends ServerTest {
     /** Makes a caller, and what it finds in its namespace; returns what its requests say. */
     private Map<String, String> furnish(String name, String namespace) {
         Map<String, String> values = new HashMap<>(
-                Map.of("caller", name, "namespace", namespace, "changeSet", "1"));
+                Map.of("caller", name, "namespace", namespace, "environment", namespace, "changeSet", "1"));
         String here = "/api/v1/namespaces/" + namespace;
         boolean granted = name.equals("team") || name.equals("stranger");
         String role = granted ? "none" : List.of("reader", "application", "editor").contains(name) ? name : "admin";

@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GitMark;
+import dev.roster.server.environment.Environment;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.security.AccessScope;
@@ -24,8 +25,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** Lists the namespaces: those with a service, an item, a key or a label, those that follow Git, and the default one. */
+/** Lists the namespaces: the environments, the default one, and during an upgrade those with content and no record yet. */
 public final class Namespaces {
     private static final String LABELS = "namespace-labels/";
     private static final int VERSION = 1;
@@ -43,8 +45,10 @@ public final class Namespaces {
     /** Returns the namespaces that this member's replica shows. */
     public Listing list(Caller caller) {
         ReadView view = store.view();
-        return list(caller, view, view.read(KeyRange.prefix(LABELS), Integer.MAX_VALUE).keys().stream()
-                .map(stored -> new NamespaceName(stored.key().utf8().substring(LABELS.length()))).toList());
+        return list(caller, view, Stream.concat(Environment.all(view).stream().map(Environment::name),
+                view.read(KeyRange.prefix(LABELS), Integer.MAX_VALUE).keys().stream()
+                        .map(stored -> new NamespaceName(stored.key().utf8().substring(LABELS.length()))))
+                .toList());
     }
 
     /** Returns a namespace's label. Checks no access. */
@@ -72,16 +76,18 @@ public final class Namespaces {
                 new ValueWriter(VERSION).text(label.id).text(label.name).text(label.description).toValue()))));
     }
 
-    /** Removes the label of an empty namespace. Returns false if it has content, or access that a later namespace of this name would inherit. Blocks on the store. */
+    /** Removes an empty namespace. Returns false if it is production, has content, or access that a later namespace of this name would inherit. Blocks on the store. */
     public boolean remove(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.EDITOR, namespace, null);
         ReadView view = Outcome.await(store.linearizableView());
-        if (list(caller, view, List.of()).names.contains(namespace) || Grants.givesAccess(view, namespace)) {
+        if (list(caller, view, List.of()).names.contains(namespace) || Grants.givesAccess(view, namespace)
+                || Environment.isProduction(view, namespace)) {
             return false;
         }
-        if (label(namespace).isPresent()) {
+        if (label(namespace).isPresent() || Environment.find(view, namespace).isPresent()) {
             caller.require(Role.EDITOR, AccessScope.of(namespace));
-            Outcome.await(store.commit(Txn.of(new DeleteKeys(Key.of(LABELS + namespace)))));
+            Outcome.await(store.commit(
+                    Txn.of(new DeleteKeys(Key.of(LABELS + namespace)), new DeleteKeys(Environment.key(namespace)))));
         }
         return true;
     }
@@ -94,7 +100,7 @@ public final class Namespaces {
         all.add(NamespaceName.DEFAULT);
         all.addAll(more);
         return new Listing(view.revision().value(),
-                all.stream().filter(one -> caller.rights().allowSomewhere(Role.READER, one, null)).toList());
+                all.stream().filter(one -> caller.maySomewhere(Role.READER, one, null)).toList());
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.roster.server.capacity.SpaceReport;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.environment.Environment;
 import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.rollout.cause.Diagnosis;
 import dev.roster.server.security.AccessScope;
@@ -107,8 +108,10 @@ public final class Notifier implements AutoCloseable {
         }
         Messages messages = messages(state);
         Consumer<Event> queue = event -> {
-            String id = messages.id(event);
-            outboxes.forEach(outbox -> outbox.add(id, event));
+            if (!Environment.isDeleted(store.view(), event.namespace())) {
+                String id = messages.id(event);
+                outboxes.forEach(outbox -> outbox.add(id, event));
+            }
         };
         events.read(clock.instant(), queue);
         List<Event> lasting = incidents.due(store.view().revision().value(), clock.instant());

@@ -98,11 +98,11 @@ public final class NamespaceSummaries {
                         changeSets.namespaces(), survey.namespacesWithMissingServices(), tokens.namespaces(caller),
                         GitMark.following(store.view()))
                 .<NamespaceName>flatMap(Collection::stream).filter(name -> name.value().contains(contains))
-                .filter(name -> caller.rights().allowSomewhere(Role.READER, name, null)).distinct().sorted().toList();
+                .filter(name -> caller.maySomewhere(Role.READER, name, null)).distinct().sorted().toList();
         Map<NamespaceName, List<ItemAdoption>> reported = items.reported(caller, names);
         return names.stream().map(name -> new NamespaceHealth(name,
                 of(caller, name, reported.getOrDefault(name, List.of())), items.count(caller, name),
-                caller.rights().allowSomewhere(Role.READER, name, AccessScope.Kind.ITEMS)
+                caller.maySomewhere(Role.READER, name, AccessScope.Kind.ITEMS)
                         ? NamespaceRules.read(store.view(), name)
                         : null))
                 .toList();
@@ -114,8 +114,8 @@ public final class NamespaceSummaries {
     }
 
     private NamespaceSummary of(Caller caller, NamespaceName namespace, List<ItemAdoption> adoptions) {
-        boolean readsItems = caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS);
-        boolean readsServices = caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
+        boolean readsItems = caller.maySomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS);
+        boolean readsServices = caller.maySomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
         List<GrayRelease> active = grayReleases.active(caller, namespace);
         return new NamespaceSummary(
                 survey.byNeed(caller, namespace),

@@ -78,7 +78,7 @@ public final class Search {
     private void findInRegistry(RegistryView registry, Caller caller, Question question, Found found) {
         NamespaceName only = question.namespace();
         List<ServiceHealth> readable = (only == null ? registry.namespaces().stream() : Stream.of(only))
-                .filter(namespace -> caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES))
+                .filter(namespace -> caller.maySomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES))
                 .flatMap(namespace -> survey.byName(namespace).stream())
                 .filter(service -> caller.may(Role.READER, service.key().place())).toList();
         question.named(readable, question::nameOf)

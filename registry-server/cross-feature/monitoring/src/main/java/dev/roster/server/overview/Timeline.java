@@ -102,7 +102,7 @@ public final class Timeline {
                     .forEach(item -> addVersions(config, item, page));
             history.latest(caller, namespace, Integer.MAX_VALUE)
                     .forEach(service -> addInstances(service.changes(), page));
-            if (caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)) {
+            if (caller.maySomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)) {
                 hosts.list(caller, namespace).hosts()
                         .forEach(host -> page.add(Topic.INSTANCES, namespace, host.host(), null, "host",
                                 new Change.OfHost(host.at(), host)));
@@ -242,14 +242,14 @@ public final class Timeline {
         caller.requireSomewhere(Role.READER, namespace, null);
         InvalidArgumentException.checkRange("limit", limit, 1, MAX_LIMIT);
         List<Change> changes = new ArrayList<>();
-        if (caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS)) {
+        if (caller.maySomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS)) {
             changes.addAll(ofItems(caller, namespace, limit));
             Stream.concat(grayReleases.active(caller, namespace).stream(),
                     grayReleases.lastEnded(caller, namespace, limit).stream())
                     .forEach(release -> release.timeline()
                             .forEach(event -> changes.add(new Change.OfGrayRelease(event.at(), release, event))));
         }
-        if (caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)) {
+        if (caller.maySomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)) {
             hosts.list(caller, namespace).hosts().forEach(host -> changes.add(new Change.OfHost(host.at(), host)));
             history.latest(caller, namespace, limit).forEach(service -> changes.addAll(together(service.changes())));
         }

@@ -1,6 +1,7 @@
 package dev.roster.server.config;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.environment.Environment;
 import dev.roster.server.migration.Migrations;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -50,7 +51,7 @@ public final class GitMark {
     /** Returns the Git-backed namespaces, ordered by name. */
     public static List<NamespaceName> following(ReadView view) {
         return view.read(all(), Integer.MAX_VALUE).keys().stream()
-                .map(source -> namespace(source.key())).toList();
+                .map(source -> namespace(source.key())).filter(name -> !Environment.isDeleted(view, name)).toList();
     }
 
     /** Returns the namespace that a key of {@link #all()} is of. */

@@ -127,7 +127,7 @@ public final class HostMaintenances {
         view.read(RegistryKeys.hosts(), Integer.MAX_VALUE).keys()
                 .forEach(stored -> namespaces.add(RegistryKeys.namespaceOfHost(stored.key())));
         return namespaces.stream()
-                .filter(namespace -> caller.rights().allowSomewhere(Role.READER, namespace, Kind.SERVICES))
+                .filter(namespace -> caller.maySomewhere(Role.READER, namespace, Kind.SERVICES))
                 .map(namespace -> new Use(namespace,
                         registry.instances(namespace,
                                 one -> one.registration().endpoint().host().equals(host)

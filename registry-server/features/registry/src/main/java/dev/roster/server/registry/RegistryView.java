@@ -93,6 +93,13 @@ public final class RegistryView {
     }
 
     /** Returns a service with all its instances; one that does not exist is empty, not absent. */
+    /** Returns the definitions of a namespace's services. */
+    public List<DefinedService> definitions(NamespaceName namespace) {
+        return view.read(RegistryKeys.all(namespace), Integer.MAX_VALUE).keys().stream().map(KeyValue::key)
+                .filter(RegistryKeys::isDefinition).flatMap(key -> findDefinition(RegistryKeys.service(key)).stream())
+                .toList();
+    }
+
     public RegisteredService service(ServiceKey key) {
         RegisteredService service = service(key, revision(),
                 view.read(RegistryKeys.all(key), Integer.MAX_VALUE).keys());

@@ -141,7 +141,7 @@ public final class AdmissionPipeline {
                     yield true;
                 }
                 case BY_FEATURE -> caller != null && caller.token() != null && namespace != null
-                        && caller.rights().allowSomewhere(role, namespace, null);
+                        && caller.maySomewhere(role, namespace, null);
                 case NONE -> false;
             };
             for (AdmissionCheck check : checks) {

@@ -35,11 +35,12 @@ public final class KeyKinds {
                 "coord/counters/", "coord/queues/", "coord/barriers/", "registry-hosts/", "registry-known/",
                 "registry-deferred/", "registry-runners/", "federation/link/", "federation/failover/",
                 "federation/from/",
-                "environments/", "deleted/", "namespace-labels/", "kubernetes-controllers/", "flag-uses/",
+                "namespace-labels/", "kubernetes-controllers/", "flag-uses/",
                 "log-levels/", "cluster/lineage"),
 
         /** It is as in the backup, and a rule adds what the present state knows better. */
-        MERGED("registry/", "registry-unhealthy/", "registry-reports/", "registry-details/", "registry-leases/",
+        MERGED("environments/", "registry/", "registry-unhealthy/", "registry-reports/", "registry-details/",
+                "registry-leases/",
                 "config/git/overrides/", "config/references/", "config/secret-key/", "cluster/restore/replaced/"),
 
         /** It stays, and records what was stopped. The other data is brought in line with it. */
@@ -83,7 +84,19 @@ public final class KeyKinds {
         Stream.of(Policy.values()).forEach(policy -> policy.prefixes.forEach(prefix -> BY_PREFIX.put(prefix, policy)));
     }
 
+    /** The prefixes after which no namespace follows. After all others, one does. */
+    private static final List<Key> OF_NO_NAMESPACE = Stream.of("audit/", "backups/", "cluster/", "security/",
+            "rejected-sign-ins/", "manifest-owners/", "environments/", "registry-runners/", "registry-leases/",
+            "federation/link/", "federation/from/", "federation/part/", "config/supplied-guard", "config/marking-done",
+            "config/changeset-due/", "config/import/", "config/git/parts/").map(Key::of).toList();
+
     private KeyKinds() {}
+
+    /** Returns the prefixes of the keys that begin with their namespace. Those of access are not among them. */
+    public static List<Key> ofNamespaces() {
+        return BY_PREFIX.keySet().stream().filter(prefix -> OF_NO_NAMESPACE.stream().noneMatch(prefix::startsWith))
+                .toList();
+    }
 
     /** Returns the policy of a key; empty if its kind is not declared. */
     public static Optional<Policy> of(Key key) {

@@ -3,14 +3,17 @@ package dev.roster.server.environment;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The kinds of keys that users put into a namespace. Writing one creates the environment, and fails in a deleted one. What the
- * server notes by itself, such as who reads an item, does neither.
+ * The kinds of keys that users put into a namespace. Writing one creates the environment. What the server notes by itself,
+ * such as who reads an item, does not.
  */
 public final class Content {
 
@@ -27,7 +30,7 @@ public final class Content {
     private Content() {}
 
     /** Returns the namespace of which a key is content; empty for any other key. */
-    public static Optional<NamespaceName> namespaceOf(Key key) {
+    static Optional<NamespaceName> namespaceOf(Key key) {
         for (Key prefix : PREFIXES) {
             if (key.startsWith(prefix)) {
                 return nameAt(key, prefix.size());
@@ -37,7 +40,7 @@ public final class Content {
     }
 
     /** Returns the name that begins at an offset of a key; empty if there is none, as in a grant on a pattern. */
-    public static Optional<NamespaceName> nameAt(Key key, int from) {
+    private static Optional<NamespaceName> nameAt(Key key, int from) {
         int slash = key.indexOf('/', from);
         int end = slash < 0 ? key.size() : slash;
         int colon = key.indexOf(':', from);
@@ -52,7 +55,29 @@ public final class Content {
         return Stream.of(KeyRange.of(Key.of(start)), KeyRange.prefix(start + '/'), KeyRange.prefix(start + ':'));
     }
 
-    static boolean exists(ReadView view, NamespaceName namespace) {
+    /** Returns the namespaces that have content. It reads about one key per kind and namespace, and all grants. */
+    public static SortedSet<NamespaceName> namespaces(ReadView view) {
+        SortedSet<NamespaceName> found = new TreeSet<>();
+        view.scan(KeyRange.prefix(GRANTS), grant -> {
+            namespaceOf(grant.key()).ifPresent(found::add);
+            return true;
+        });
+        for (Key prefix : PREFIXES) {
+            KeyRange rest = KeyRange.prefix(prefix);
+            for (List<KeyValue> next = view.read(rest, 1).keys(); !next.isEmpty(); next = view.read(rest, 1).keys()) {
+                Key key = next.getFirst().key();
+                Optional<NamespaceName> name = nameAt(key, prefix.size());
+                name.ifPresent(found::add);
+                Key end = name.flatMap(one -> ranges(prefix, one).filter(range -> range.contains(key)).findAny())
+                        .map(KeyRange::to).orElse(null);
+                rest = end == null ? rest.after(key) : new KeyRange(end, rest.to());
+            }
+        }
+        return found;
+    }
+
+    /** Returns whether a namespace has content, grants apart. */
+    public static boolean exists(ReadView view, NamespaceName namespace) {
         return PREFIXES.stream().flatMap(prefix -> ranges(prefix, namespace))
                 .anyMatch(range -> !view.read(range, 1).keys().isEmpty());
     }

@@ -8,6 +8,7 @@ import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Txn;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.time.Instant;
@@ -38,29 +39,13 @@ public record Environment(NamespaceName name, int order, boolean production, @Nu
         SECRETS, SECRET_STORES, GIT, GRANTS
     }
 
-    /** Where the keys of a deleted environment are. */
-    public enum Phase {
-        /** They are on their way out, and late writes may still arrive. */
-        LEAVING,
-        /** They are set aside, or removed if it is no longer restorable. */
-        GONE,
-        /** They are on their way back. */
-        RETURNING
-    }
-
     /**
-     * The deletion of an environment.
+     * The deletion of an environment. Its keys stay in place while it is restorable, and no caller has a right on them.
      *
      * @param restorableUntil null once its data is removed
-     * @param reservedUntil until then the record stays, and keeps writes from creating it again
+     * @param reservedUntil the record stays at least until then, and keeps a write from creating the environment again
      */
-    public record Deleted(Instant at, String by, Phase phase, @Nullable Instant restorableUntil,
-            Instant reservedUntil) {
-
-        public Deleted in(Phase next) {
-            return new Deleted(at, by, next, restorableUntil, reservedUntil);
-        }
-    }
+    public record Deleted(Instant at, String by, @Nullable Instant restorableUntil, Instant reservedUntil) {}
 
     public Environment {
         copiesMayTake = Set.copyOf(copiesMayTake);
@@ -94,11 +79,13 @@ public record Environment(NamespaceName name, int order, boolean production, @Nu
                 .orElseGet(() -> UsualNames.order(name) == UsualNames.PRODUCTION && Content.exists(view, name));
     }
 
+    /** Every access check asks this, so it reads only the first field. */
     public static boolean isDeleted(ReadView view, NamespaceName name) {
-        return find(view, name).filter(found -> found.deleted != null).isPresent();
+        KeyValue stored = view.find(key(name)).orElse(null);
+        return stored != null && new ValueReader(stored.value(), FORMAT).flag("deleted");
     }
 
-    /** Returns the condition that the record is still as in a view. The gate leaves a transaction with it alone. */
+    /** Returns the condition that the record is still as in a view.  */
     public static Compare unchanged(ReadView view, NamespaceName name) {
         return view.find(key(name)).map(stored -> Compare.modifiedAt(stored.key(), stored.modified()))
                 .orElseGet(() -> Compare.absent(key(name)));
@@ -108,29 +95,39 @@ public record Environment(NamespaceName name, int order, boolean production, @Nu
         return Key.of(PREFIX + name);
     }
 
+    public boolean isRestorable() {
+        return deleted != null && deleted.restorableUntil != null;
+    }
+
     public Environment with(@Nullable Deleted next) {
         return new Environment(name, order, production, expiresAt, copiesMayTake, createdAt, createdBy, next);
     }
 
+    public Txn putIfAbsent() {
+        return Txn.when(List.of(Compare.absent(key(name))), put());
+    }
+
     public PutKey put() {
-        ValueWriter writer = new ValueWriter(FORMAT).number(order).flag(production).optionalInstant(expiresAt)
+        ValueWriter writer = new ValueWriter(FORMAT).flag(deleted != null).number(order).flag(production)
+                .optionalInstant(expiresAt)
                 .texts(copiesMayTake.stream().sorted().map(Extra::name).toList()).instant(createdAt)
-                .optionalText(createdBy).flag(deleted != null);
+                .optionalText(createdBy);
         if (deleted != null) {
-            writer.instant(deleted.at).text(deleted.by).choice(deleted.phase).optionalInstant(deleted.restorableUntil)
+            writer.instant(deleted.at).text(deleted.by).optionalInstant(deleted.restorableUntil)
                     .instant(deleted.reservedUntil);
         }
         return new PutKey(key(name), writer.toValue()).withoutPrevious();
     }
 
-    static Environment read(KeyValue stored) {
+    public static Environment read(KeyValue stored) {
         ValueReader reader = new ValueReader(stored.value(), FORMAT);
+        boolean deleted = reader.flag("deleted");
         Environment environment = new Environment(new NamespaceName(stored.key().utf8().substring(PREFIX.length())),
                 (int) reader.number("order"), reader.flag("production"), reader.optionalInstant("expiresAt"),
                 reader.texts("copiesMayTake").stream().map(Extra::valueOf).collect(Collectors.toSet()),
                 reader.instant("createdAt"), reader.optionalText("createdBy"),
-                reader.flag("deleted")
-                        ? new Deleted(reader.instant("at"), reader.text("by"), reader.choice("phase", Phase.class),
+                deleted
+                        ? new Deleted(reader.instant("at"), reader.text("by"),
                                 reader.optionalInstant("restorableUntil"), reader.instant("reservedUntil"))
                         : null);
         reader.end();

@@ -32,8 +32,8 @@ public enum ProblemKind {
     /** Credentials are missing, wrong or expired. Fix: Send a valid bearer token, or Basic credentials. */
     UNAUTHENTICATED(401, "Valid credentials are needed", Level.DEBUG),
     /**
-     * The caller lacks the role, or may not read the secrets that it requests or copies. Fix: Grant what
-     * {@code detail} names, or use another user or token.
+     * The caller lacks the role, may not read the secrets that it requests or copies, or asks for a deleted environment.
+     * Fix: Grant what {@code detail} names, or use another user or token.
      */
     FORBIDDEN(403, "The role of the caller does not allow this", Level.DEBUG),
     /**
@@ -43,6 +43,8 @@ public enum ProblemKind {
     CROSS_SITE_REQUEST(403, "Cross-site request rejected", Level.INFO),
     /** The path does not exist, or this member has no import with that ID. Fix: See docs/reference/operations.md. */
     NOT_FOUND(404, "There is nothing at this path", Level.DEBUG),
+    /** The environment does not exist, or can no longer be undeleted. */
+    ENVIRONMENT_NOT_FOUND(404, "There is no such environment", Level.DEBUG),
     /** The instance is not registered, or has expired. Fix: Register it again. */
     INSTANCE_NOT_FOUND(404, "There is no such instance", Level.DEBUG),
     /** The service has no instances and no definition. */

@@ -1,6 +1,7 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.environment.DeletedEnvironments;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.ExternalIdentity.Origin;
@@ -21,12 +22,20 @@ import org.jspecify.annotations.Nullable;
  * @param secrets the namespaces whose configuration secrets it may read
  * @param userRevision store revision of the user at the password check, 0 for other means
  * @param voucher the identity asserted by a provider, null for Roster's own users and applications
+ * @param deleted the environments in which its rights do not count, null if they count in all
  */
 public record Caller(String name, Rights rights, Means means, String address, @Nullable TokenId token,
-        SecretsRight secrets, long userRevision, @Nullable ExternalIdentity voucher) {
+        SecretsRight secrets, long userRevision, @Nullable ExternalIdentity voucher,
+        @Nullable DeletedEnvironments deleted) {
 
     /** Name of the caller when security is switched off; no user can have it. */
     public static final String ANONYMOUS = "(anonymous)";
+
+    /** Creates a caller whose rights also count in deleted environments. */
+    public Caller(String name, Rights rights, Means means, String address, @Nullable TokenId token,
+            SecretsRight secrets, long userRevision, @Nullable ExternalIdentity voucher) {
+        this(name, rights, means, address, token, secrets, userRevision, voucher, null);
+    }
 
     /** Creates a caller without an external identity. */
     public Caller(String name, Rights rights, Means means, String address, @Nullable TokenId token,
@@ -59,7 +68,26 @@ public record Caller(String name, Rights rights, Means means, String address, @N
 
     /** Returns this caller without the right to read secrets. */
     public Caller withoutSecrets() {
-        return new Caller(name, rights, means, address, token, SecretsRight.NONE, userRevision, voucher);
+        return new Caller(name, rights, means, address, token, SecretsRight.NONE, userRevision, voucher, deleted);
+    }
+
+    /** Returns this caller with its rights in deleted environments, for bringing them back or replacing them. */
+    public Caller withDeleted() {
+        return without(null);
+    }
+
+    Caller without(@Nullable DeletedEnvironments environments) {
+        return new Caller(name, rights, means, address, token, secrets, userRevision, voucher, environments);
+    }
+
+    private boolean isInUse(@Nullable NamespaceName namespace) {
+        return deleted == null || namespace == null || !deleted.contains(namespace);
+    }
+
+    private void requireInUse(@Nullable NamespaceName namespace) {
+        if (deleted != null && namespace != null) {
+            deleted.requireNotDeleted(namespace);
+        }
     }
 
     /** Returns whether it is a user with their own login, a password or a provider's token, and not a Roster token. */
@@ -69,7 +97,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
 
     /** Returns this caller as an external user with another name. */
     Caller as(ExternalIdentity.Person person) {
-        return new Caller(person.callerName(), rights, means, address, token, secrets, userRevision, person);
+        return new Caller(person.callerName(), rights, means, address, token, secrets, userRevision, person, deleted);
     }
 
     /** Returns what a provider has identified the user by in this request, otherwise null. */
@@ -105,7 +133,16 @@ public record Caller(String name, Rights rights, Means means, String address, @N
 
     /** Returns whether the caller has a role in a scope; used to filter lists. */
     public boolean may(Role needed, AccessScope place) {
-        return rights.allow(needed, place);
+        return rights.allow(needed, place) && isInUse(place.namespace());
+    }
+
+    /**
+     * Returns whether the caller has a role on at least one resource of a kind.
+     *
+     * @param kind null for anything in the namespace
+     */
+    public boolean maySomewhere(Role needed, NamespaceName namespace, @Nullable Kind kind) {
+        return rights.allowSomewhere(needed, namespace, kind) && isInUse(namespace);
     }
 
     /**
@@ -114,15 +151,16 @@ public record Caller(String name, Rights rights, Means means, String address, @N
      * @throws ForbiddenException if the caller lacks it
      */
     public void require(Role needed, AccessScope place) {
-        if (!may(needed, place)) {
+        if (!rights.allow(needed, place)) {
             throw ForbiddenException.of(needed, place, rights);
         }
+        requireInUse(place.namespace());
         AuditContext.allowed(needed, () -> rights.reasons(needed, place));
     }
 
     /** Returns whether the caller is a user who is on call for an item. */
     public boolean isOnCall(AccessScope item) {
-        return !isApplication() && rights.onCall(item).isPresent();
+        return !isApplication() && rights.onCall(item).isPresent() && isInUse(item.namespace());
     }
 
     /** Requires that the caller is on call for an item. */
@@ -135,7 +173,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
 
     /** Requires a role in a scope, where a denial must suggest that narrow grant and not the role as a whole. */
     public void requireGrant(Role needed, AccessScope place) {
-        if (!may(needed, place)) {
+        if (!rights.allow(needed, place)) {
             throw ForbiddenException.ofGrant(needed, place);
         }
         require(needed, place);
@@ -151,17 +189,18 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         if (!rights.allowSomewhere(needed, namespace, kind)) {
             throw ForbiddenException.of(needed, new AccessScope(namespace, kind, null), rights);
         }
+        requireInUse(namespace);
         AuditContext.allowed(needed, () -> rights.reasonsSomewhere(needed, namespace, kind));
     }
 
     /** Returns whether the caller has a role on every key of a range, through one or several grants. */
     public boolean mayKeys(Role needed, NamespaceName namespace, KeyRange range) {
-        return rights.allowKeys(needed, namespace, range);
+        return rights.allowKeys(needed, namespace, range) && isInUse(namespace);
     }
 
     /** Returns the sorted, disjoint parts of a range on which the caller has a role; used to filter lists. */
     public List<KeyRange> allowedKeys(Role needed, NamespaceName namespace, KeyRange range) {
-        return rights.allowedKeys(needed, namespace, range);
+        return isInUse(namespace) ? rights.allowedKeys(needed, namespace, range) : List.of();
     }
 
     /**
@@ -170,9 +209,10 @@ public record Caller(String name, Rights rights, Means means, String address, @N
      * @throws ForbiddenException if the caller lacks it
      */
     public void requireKeys(Role needed, NamespaceName namespace, KeyRange range) {
-        if (!mayKeys(needed, namespace, range)) {
+        if (!rights.allowKeys(needed, namespace, range)) {
             throw ForbiddenException.of(needed, AccessScope.of(Kind.KV, namespace, KeyNames.of(range)), rights);
         }
+        requireInUse(namespace);
         // Most key calls have no audit entry, and finding the reason costs more than the check.
         if (AuditContext.current().isPresent()) {
             AuditContext.allowed(needed, () -> rights.reasonsForKeys(needed, namespace, range));

@@ -103,7 +103,7 @@ public record NamespaceQuota(int instances, int items, int streams, int requests
         return new PutKey(key(namespace), writer.toValue()).withoutPrevious();
     }
 
-    private static Key key(NamespaceName namespace) {
+    static Key key(NamespaceName namespace) {
         return Key.of(PREFIX + namespace);
     }
 }

@@ -1,6 +1,7 @@
 package dev.roster.server.security;
 
 import dev.roster.server.environment.Environment;
+import dev.roster.server.environment.DeletedEnvironments;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
@@ -82,7 +83,7 @@ public final class StoredReauthorization implements Reauthorization {
                     .map(user -> callers.callerOf(view, user, caller.address()));
             case TOKEN -> token == null ? Optional.empty() : callers.findCaller(view, token, caller.address());
         };
-        return present.map(found -> callers.requireUnblocked(view, found))
+        return present.map(found -> callers.requireUnblocked(view, found).without(caller.deleted()))
                 .orElseThrow(() -> new UnauthenticatedException(
                         "The credentials are no longer valid: the token was revoked or has expired, or the user was changed"));
     }
@@ -95,6 +96,6 @@ public final class StoredReauthorization implements Reauthorization {
 
     @Override
     public Caller named(String name, String address) {
-        return callers.named(store.view(), name, address);
+        return callers.named(store.view(), name, address).without(new DeletedEnvironments(store));
     }
 }

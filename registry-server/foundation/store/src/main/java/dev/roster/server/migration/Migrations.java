@@ -40,11 +40,14 @@ public final class Migrations {
     private static final KeyRange MARKED_VALUES = KeyRange.prefix("config/marked/");
     private static final KeyRange CHANGE_SETS = KeyRange.prefix("config/changeset/");
 
+    private static final KeyRange ENVIRONMENTS = KeyRange.prefix("environments/");
+
     private Migrations() {}
 
     /** Returns whether the previous release cannot read what this one writes to a key. */
     public static boolean hasNewFormat(Key key) {
-        return REMEMBERED_OVERRIDES.contains(key) || OWN_SECRETS.contains(key) || MARKED_VALUES.contains(key)
+        return ENVIRONMENTS.contains(key) || REMEMBERED_OVERRIDES.contains(key) || OWN_SECRETS.contains(key)
+                || MARKED_VALUES.contains(key)
                 || (GRANTS.contains(key) && key.utf8().endsWith("*"))
                 || ALL.stream().anyMatch(migration -> migration.keys().contains(key));
     }

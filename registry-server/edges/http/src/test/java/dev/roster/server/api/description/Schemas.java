@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.config.EditedText;
 import dev.roster.api.config.TextEditRequest;
+import dev.roster.api.environment.EnvironmentSettings;
 import dev.roster.api.registry.BulkResult;
 import dev.roster.api.registry.HeartbeatRequest;
 import dev.roster.api.registry.InstanceChange;
@@ -64,7 +65,7 @@ final class Schemas {
         }
         boolean request = type.getSimpleName().endsWith("Request") || type.getSimpleName().endsWith("Registration")
                 || type == WatchRequest.Target.class || type == HeartbeatRequest.Target.class
-                || type.getEnclosingClass() == TextEditRequest.class;
+                || type.getEnclosingClass() == TextEditRequest.class || type == EnvironmentSettings.class;
         assertThat(schema.get("additionalProperties")).as(nameOf(type)).isEqualTo(request ? false : null);
     }
 

@@ -87,7 +87,7 @@ final class Client {
     }
 
     private CompletableFuture<Ticket> open(Caller caller, Ticket shown) {
-        boolean isLetIn = caller.rights().allowSomewhere(Tree.READ, edge.gate().namespace(), AccessScope.Kind.KV);
+        boolean isLetIn = caller.maySomewhere(Tree.READ, edge.gate().namespace(), AccessScope.Kind.KV);
         if (isLetIn) {
             bePresent();
         }

@@ -23,6 +23,6 @@ record ReportSender(String user, @Nullable NamespaceName home, boolean isApplica
                         .filter(where -> name != null
                                 && caller.may(Role.APPLICATION, AccessScope.of(AccessScope.Kind.SERVICES, where, name)))
                         .findFirst().orElse(null),
-                caller.rights().allowSomewhere(Role.APPLICATION, namespace, null), caller.readsSecrets(namespace));
+                caller.maySomewhere(Role.APPLICATION, namespace, null), caller.readsSecrets(namespace));
     }
 }

@@ -8,10 +8,13 @@ import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.Application;
 import dev.roster.server.security.ApplicationItems;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
@@ -19,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A secret of Roster's own store. A deleted one keeps its record, so that it can be put back. Checks no access.
@@ -76,6 +80,16 @@ public record OwnSecret(SecretName name, long number, Instant changedAt, String 
     public static List<OwnSecret> all(ReadView view, NamespaceName namespace) {
         return view.read(ReferenceReader.ownKeys(namespace), Integer.MAX_VALUE).keys().stream().map(OwnSecret::read)
                 .toList();
+    }
+
+    /** Returns the operation that gives another namespace the present value, unless that has a secret of this name. */
+    public Txn copyTo(NamespaceName target, SecretVault vault, ReadView view) {
+        SecretName there = SecretName.of(target, name.path());
+        SecretVault.Sealed copy = new Values(open(vault).current, Map.of()).seal(vault, view, there);
+        return Txn.when(Stream.concat(copy.compares().stream(), Stream.of(Compare.absent(key(there)))).toList(),
+                new PutKey(key(there),
+                        new OwnSecret(there, 1, changedAt, changedBy, fields, false, sharedWith, copy.content())
+                                .toValue()));
     }
 
     static Key key(SecretName name) {

@@ -129,6 +129,15 @@ public final class SecretStores {
         });
     }
 
+    /** Binds those stores of a namespace to another that it lacks, with their credentials. */
+    public void copy(Caller caller, NamespaceName from, NamespaceName to) {
+        ReadView view = Outcome.await(store.linearizableView());
+        StoreBinding.all(view, ReferenceReader.storeKeys(from)).stream()
+                .filter(one -> StoreBinding.find(view, to, one.name()).isEmpty())
+                .forEach(one -> set(caller, to, one.name(), 0, new SecretStoreRequest(one.connection(),
+                        one.sealed().isEmpty() ? null : one.credential(vault), one.access(), one.pollInterval())));
+    }
+
     /** Rejects what {@link #set} would reject, and returns whether it would replace the credential. Writes nothing. */
     public boolean check(Caller caller, NamespaceName namespace, String name, SecretStoreRequest request) {
         Update update = decide(store.view(), caller, namespace, name, request);

@@ -5,6 +5,7 @@ import dev.roster.server.config.reference.OpenStores.Read;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.environment.Environment;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.store.Key;
@@ -88,6 +89,9 @@ public final class StorePoller {
         schedules.keySet().removeIf(key -> restore != lastRestore || view.find(key).isEmpty());
         lastRestore = restore;
         for (KeyValue stored : view.read(StoreBinding.ALL, Integer.MAX_VALUE).keys()) {
+            if (Environment.isDeleted(view, StoreBinding.read(stored).namespace())) {
+                continue;
+            }
             Schedule schedule = schedules.get(stored.key());
             if (schedule == null || (!schedule.running && !schedule.settings.equals(stored.modified()))) {
                 schedule = new Schedule(stored);

@@ -205,7 +205,7 @@ public final class InstanceStarts {
                 .filter(item -> caller.may(Role.APPLICATION, service(application))
                         || caller.may(Role.READER,
                                 AccessScope.of(AccessScope.Kind.ITEMS, item.namespace(), application.name())))
-                .filter(item -> caller.rights().allowSomewhere(Role.READER, item.namespace(), null))
+                .filter(item -> caller.maySomewhere(Role.READER, item.namespace(), null))
                 .filter(item -> Stream.of(application.name(), ApplicationItems.SHARED)
                         .anyMatch(owner -> ApplicationItems.belongs(item.name().value(), owner,
                                 other -> ApplicationItems.isApplication(view, item.namespace(), other))))

@@ -104,7 +104,7 @@ public final class ConfigEnvironments {
         Map<String, Snapshot> snapshots = new HashMap<>();
         for (String label : query.labels()) {
             if (labels.mayBeRevision(store.view(), label)
-                    && caller.rights().allowSomewhere(Role.READER, labels.home(), Kind.ITEMS)) {
+                    && caller.maySomewhere(Role.READER, labels.home(), Kind.ITEMS)) {
                 labels.revisions().find(labels.home(), label).ifPresent(found -> snapshots.put(label, found));
             }
         }

@@ -87,7 +87,7 @@ final class ConfigFiles implements FileSearch.Tree {
         }
 
         boolean allows(Caller caller) {
-            return caller.rights().allowSomewhere(Role.READER, namespace, Kind.ITEMS)
+            return caller.maySomewhere(Role.READER, namespace, Kind.ITEMS)
                     && (!showsSecrets || caller.readsSecrets(namespace))
                     && read.stream().allMatch(place -> caller.may(Role.READER, place));
         }

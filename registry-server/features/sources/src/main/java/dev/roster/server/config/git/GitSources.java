@@ -109,7 +109,7 @@ public final class GitSources {
     /** Returns why a namespace's last fetch failed, as far as the caller may know; empty if it did not. */
     public static Optional<Failure> failure(ReadView view, Caller caller, NamespaceName namespace) {
         return Fetch.find(view, namespace)
-                .filter(_ -> caller.rights().allowSomewhere(Role.READER, namespace, Kind.ITEMS))
+                .filter(_ -> caller.maySomewhere(Role.READER, namespace, Kind.ITEMS))
                 .map(one -> seesAll(caller, namespace) ? one : bare(one)).map(Fetch::failure);
     }
 
@@ -169,6 +169,18 @@ public final class GitSources {
                         .add(GitOverrides.ofStops(view, namespace, set -> FlagStops.of(view, set).inEffect()).store());
             }
             return new Txn(compares, operations, List.of());
+        });
+    }
+
+    /** Lets a namespace without a source follow that of another, with its credentials. The copy never pushes. */
+    public void copy(Caller caller, NamespaceName from, NamespaceName to) {
+        ReadView view = Outcome.await(store.linearizableView());
+        GitSource.find(view, from).filter(_ -> GitSource.find(view, to).isEmpty()).ifPresent(source -> {
+            Settings same = source.settings();
+            GitCredentials secrets = GitCredentials.open(vault, from, source);
+            set(caller, to, 0, new Settings(same.location(), same.username(), same.hostKeys(), same.pollInterval(),
+                    GitSource.Edits.REFUSE, same.allOrNothing(), same.tagsAndCommits()),
+                    new GitCredentials.Update(secrets.password(), secrets.privateKey(), null));
         });
     }
 

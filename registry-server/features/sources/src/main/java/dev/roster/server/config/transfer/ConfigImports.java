@@ -44,7 +44,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,6 +122,12 @@ public final class ConfigImports {
      */
     public ImportReport copy(Caller caller, NamespaceName from, NamespaceName to, ImportOptions options,
             Progress progress) {
+        return copy(caller, from, to, options, progress, Optional::of);
+    }
+
+    /** Copies what a function leaves of each item. */
+    public ImportReport copy(Caller caller, NamespaceName from, NamespaceName to, ImportOptions options,
+            Progress progress, Function<Release, Optional<Release>> taken) {
         caller.requireSomewhere(Role.EDITOR, to, Kind.ITEMS);
         caller.requireSomewhere(Role.READER, from, Kind.ITEMS);
         if (from.equals(to)) {
@@ -131,7 +139,10 @@ public final class ConfigImports {
         findings.setOrigin(from.value());
         for (ItemKey key : view.itemKeys(from, null, item -> caller.may(Role.READER, item.place()),
                 ImportLimits.MAX_ITEMS + 1)) {
-            Release release = view.getRelease(key);
+            Release release = taken.apply(view.getRelease(key)).orElse(null);
+            if (release == null) {
+                continue;
+            }
             findings.add(key.toString(), key.name().value(), null, new Found(release.entry().format(),
                     marked(caller, release), ItemNotes.read(seen, key),
                     "item " + key + ", version " + release.entry().version(), SpecificProperties.read(seen, key)));

@@ -121,7 +121,7 @@ final class Lookups {
         LongFunction<CompletableFuture<?>> change = _ -> Objects.requireNonNull(last.getAndSet(null)).change()
                 .apply(index);
         // Without read access the response is empty, so freshness does not matter.
-        return caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)
+        return caller.maySomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)
                 ? queries.answer(request, read, change)
                 : queries.answerLocally(request, read, change);
     }

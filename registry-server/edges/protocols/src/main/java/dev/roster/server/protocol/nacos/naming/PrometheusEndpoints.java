@@ -44,7 +44,7 @@ final class PrometheusEndpoints implements Calls {
 
     private Stream<NamespaceName> readable(Caller caller) {
         return namespaces.list(caller).names().stream()
-                .filter(name -> caller.rights().allowSomewhere(Role.READER, name, AccessScope.Kind.SERVICES));
+                .filter(name -> caller.maySomewhere(Role.READER, name, AccessScope.Kind.SERVICES));
     }
 
     private CompletableFuture<Response> targets(Caller caller, Stream<NamespaceName> in, String name) {
