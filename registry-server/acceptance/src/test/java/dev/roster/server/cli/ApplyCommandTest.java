@@ -153,8 +153,9 @@ class ApplyCommandTest extends ServerTest {
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(byHand("GET", "/audit?namespace=NS", ""))
                 .contains("grant.put", "service.define", "\"set\":\"" + name));
 
-        assertThat(apply(0, "namespaces: {}", "--prune", "--confirm=" + name)).contains("Applied 8 changes");
-        assertThat(export()).contains("expected one that exists");
+        assertThat(apply(0, "namespaces: {NS: }", "--prune")).contains("Applied 7 changes");
+        assertThat(apply(0, "namespaces: {}", "--prune", "--confirm=" + name)).contains("delete namespace NS");
+        assertThat(export()).contains("was deleted");
     }
 
     @Test

@@ -98,12 +98,28 @@ public final class Environments {
 
     /** Creates an environment, or changes its settings. Creating removes what is left of a deleted one of that name. */
     public Saved put(Caller caller, NamespaceName name, EnvironmentSettings settings) {
+        return put(caller, name, settings, clock.instant());
+    }
+
+    /** Returns the record that {@link #put} would write, and rejects settings as it would. Asks for no confirmation. */
+    public Environment check(Caller caller, NamespaceName name, EnvironmentSettings settings, Instant now) {
+        caller.require(Role.ADMIN, AccessScope.of(name));
+        return changed(caller, find(store.view(), name).filter(one -> one.deleted() == null).orElse(null), name,
+                settings, now);
+    }
+
+    /** @param now from when the TTL counts */
+    public Saved put(Caller caller, NamespaceName name, EnvironmentSettings settings, Instant now) {
         Caller admin = caller.withDeleted();
         admin.require(Role.ADMIN, AccessScope.of(name));
         return OptimisticChange.byThePresent(store, view -> {
             Environment before = find(view, name).orElse(null);
             boolean creates = before == null || before.deleted() != null;
-            Environment next = changed(admin, creates ? null : before, name, settings);
+            Environment next = changed(admin, creates ? null : before, name, settings, now);
+            if (before != null && !creates && before.expiresAt() == null && next.expiresAt() != null) {
+                // An expiry asks no more, so setting the first one is the decision to delete.
+                Deletions.require(List.of(deletions.describe(view, before, false)));
+            }
             if (before != null && before.isRestorable()) {
                 if (before.expiresAt() == null) {
                     Deletions.require(List.of(new Deletion(name.value(), List.of("what is left of environment " + name),
@@ -131,8 +147,7 @@ public final class Environments {
     }
 
     private Environment changed(Caller caller, @Nullable Environment before, NamespaceName name,
-            EnvironmentSettings settings) {
-        Instant now = clock.instant();
+            EnvironmentSettings settings, Instant now) {
         Environment base = before == null ? Environment.suggested(name, now, caller.name()) : before;
         boolean global = caller.may(Role.ADMIN, AccessScope.EVERYWHERE);
         // A preview may be named after a branch such as fix-prod-login.
@@ -155,10 +170,6 @@ public final class Environments {
             throw new InvalidArgumentException("ttl", ttl,
                     "zero, since " + (production ? "a production environment" : "the default environment")
                             + " cannot expire");
-        }
-        if (before != null && before.expiresAt() == null && expiresAt != null) {
-            // An expiry asks no more, so setting the first one is the decision to delete.
-            Deletions.require(List.of(deletions.describe(store.view(), before, false)));
         }
         Set<Extra> mayTake = settings.copiesMayTake() == null ? base.copiesMayTake() : extras(settings.copiesMayTake());
         mayTake.stream().filter(extra -> !base.copiesMayTake().contains(extra))

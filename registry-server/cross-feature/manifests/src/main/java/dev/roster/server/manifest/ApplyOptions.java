@@ -13,6 +13,8 @@ import java.util.Objects;
 record ApplyOptions(Map<String, String> files, String set, boolean prune, boolean strict, boolean adopt,
         Map<String, String> secrets) {
 
+    /** The set that the members apply from their own settings. */
+    static final String DEPLOYMENT_SET = "deployment";
     private static final String DEFAULT_SET = "default";
     private static final NameForm SET = NameForm.ofLowerCase(".-", 63);
     /** Limit (Manifests): Files in one run. */

@@ -33,7 +33,8 @@ record CurrentState(Set<ObjectId> all, SortedMap<ObjectId, Object> forms, Map<Ob
                     state.forms.put(id, form);
                     Ownership.of(view, id).ifPresent(set -> state.owners.put(id, set));
                     if (id.section().hasNamespace() && !id.isOnPattern()) {
-                        state.forms.put(id.sibling(Section.NAMESPACES), Map.of());
+                        state.forms.computeIfAbsent(id.sibling(Section.NAMESPACES),
+                                namespace -> mappers.apply(Section.NAMESPACES).find(caller, namespace).orElse(null));
                     }
                 }));
         return state;

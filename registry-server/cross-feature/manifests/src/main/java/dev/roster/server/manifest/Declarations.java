@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Finds the objects that files declare. A namespace may be spread over files; everything in it is declared once. */
 final class Declarations {
@@ -18,7 +19,8 @@ final class Declarations {
     static final int FORMAT = 1;
 
     private static final List<Section> IN_NAMESPACE = List.copyOf(EnumSet.range(Section.QUOTA, Section.SERVICES));
-    private static final List<String> FIELDS = IN_NAMESPACE.stream().map(section -> section.field).toList();
+    private static final List<String> FIELDS = Stream
+            .concat(IN_NAMESPACE.stream().map(section -> section.field), EnvironmentMapper.FIELDS.stream()).toList();
 
     private final SortedMap<ObjectId, YamlValue> found = new TreeMap<>();
     private final Mistakes mistakes;
@@ -71,10 +73,19 @@ final class Declarations {
         String ns = namespace.validated(() -> NamespaceSelector.parse(namespace.name())).value();
         boolean isPattern = NamespacePattern.isValid(ns);
         if (!isPattern) {
-            found.putIfAbsent(new ObjectId(Section.NAMESPACES, ns, ""), namespace);
+            ObjectId id = new ObjectId(Section.NAMESPACES, ns, "");
+            if (hasSettings(namespace)) {
+                found.computeIfPresent(id, (_, first) -> hasSettings(first) ? first : null);
+                add(id, namespace);
+            } else {
+                found.putIfAbsent(id, namespace);
+            }
         }
         forEach(namespace.entries(), field -> {
             field.requireNameIn(isPattern ? List.of(Section.GRANTS.field) : FIELDS);
+            if (EnvironmentMapper.FIELDS.contains(field.name())) {
+                return;
+            }
             Section section = IN_NAMESPACE.get(FIELDS.indexOf(field.name()));
             if (section.hasName()) {
                 forEach(field.entries(), entry -> add(new ObjectId(section, ns, entry.name()), entry));
@@ -82,6 +93,11 @@ final class Declarations {
                 add(new ObjectId(section, ns, ""), field);
             }
         });
+    }
+
+    /** The fields of the environment itself stand together in one of its files. */
+    static boolean hasSettings(YamlValue namespace) {
+        return EnvironmentMapper.FIELDS.stream().anyMatch(field -> namespace.find(field).isPresent());
     }
 
     private void add(ObjectId id, YamlValue value) {

@@ -33,8 +33,11 @@ final class ManifestWriter {
     private static Map<String, Object> sections(List<ObjectId> ids, Map<ObjectId, Object> forms) {
         Map<Section, Map<String, Object>> bySection = new EnumMap<>(Section.class);
         ids.forEach(id -> bySection.computeIfAbsent(id.section(), _ -> new TreeMap<>()).put(id.name(), forms.get(id)));
-        bySection.remove(Section.NAMESPACES);
         Map<String, Object> sections = new LinkedHashMap<>();
+        if (bySection.remove(Section.NAMESPACES) instanceof Map<String, Object> only
+                && only.get("") instanceof Map<?, ?> fields) {
+            fields.forEach((field, value) -> sections.put(field.toString(), value));
+        }
         bySection.forEach((section, byName) -> sections.put(section.field,
                 section == Section.USERS ? List.copyOf(byName.keySet()) : section.hasName() ? byName : byName.get("")));
         return sections;

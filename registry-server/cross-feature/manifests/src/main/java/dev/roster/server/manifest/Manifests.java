@@ -14,6 +14,8 @@ import dev.roster.server.config.reference.SecretStores;
 import dev.roster.server.deletion.Deletions;
 import dev.roster.server.feed.Namespaces;
 import dev.roster.server.manifest.Plan.Step;
+import dev.roster.server.namespaces.EnvironmentDeletions;
+import dev.roster.server.namespaces.Environments;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -30,6 +32,7 @@ import dev.roster.server.security.Users;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -57,7 +60,8 @@ public final class Manifests {
 
     public Manifests(Store store, Namespaces namespaces, Users users, Groups groups, Applications applications,
             MetadataSupply metadata, Grants grants, Quotas quotas, NamespaceRules rules, HistoryPolicies policies,
-            GitSources sources, SecretStores secretStores, ServiceDefinitions definitions, Deletions deletions) {
+            GitSources sources, SecretStores secretStores, ServiceDefinitions definitions, Deletions deletions,
+            Environments environments, EnvironmentDeletions environmentDeletions, InstantSource clock) {
         this.store = store;
         this.namespaces = namespaces;
         ownership = new Ownership(store);
@@ -66,7 +70,7 @@ public final class Manifests {
             case GROUPS -> new AccessMappers.GroupMapper(groups);
             case APPLICATIONS -> new AccessMappers.ApplicationMapper(applications, metadata, deletions, store);
             case GRANTS -> new AccessMappers.GrantMapper(grants);
-            case NAMESPACES -> new NamespaceMappers.LabelMapper(namespaces, store);
+            case NAMESPACES -> new EnvironmentMapper(environments, environmentDeletions, store, clock);
             case QUOTA -> new NamespaceMappers.QuotaMapper(quotas);
             case PUBLISH_RULES -> new NamespaceMappers.RulesMapper(rules);
             case HISTORY_POLICY -> new NamespaceMappers.HistoryMapper(policies);

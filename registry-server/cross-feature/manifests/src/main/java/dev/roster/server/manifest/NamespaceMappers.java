@@ -5,47 +5,22 @@ import dev.roster.server.config.HistoryPolicies;
 import dev.roster.server.config.HistoryPolicies.HistoryPolicy;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
-import dev.roster.server.feed.Namespaces;
+import dev.roster.server.manifest.SectionMapper.Desired;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.security.Quotas;
-import dev.roster.server.security.Role;
-import dev.roster.server.store.Operation.DeleteKeys;
-import dev.roster.server.store.Outcome;
-import dev.roster.server.store.Store;
-import dev.roster.server.store.Txn;
+import io.grpc.Context;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A namespace and its settings. A setting with only default values counts as absent. */
+/** The settings of a namespace. A setting with only default values counts as absent. */
 final class NamespaceMappers {
 
     private NamespaceMappers() {}
 
     static Optional<Object> unlessDefault(Object form) {
         return Optional.of(form).filter(fields -> !fields.equals(Map.of()));
-    }
-
-    /** A namespace exists while anything is in it. Its label keeps it listed while it is empty. */
-    record LabelMapper(Namespaces namespaces, Store store) implements SectionMapper {
-
-        @Override
-        public Optional<Object> find(Caller caller, ObjectId id) {
-            return Optional.of(Map.of());
-        }
-
-        @Override
-        public Desired read(Caller caller, ObjectId id, YamlValue value, Context context) {
-            return new Desired(Map.of(),
-                    () -> namespaces.setLabel(caller, id.namespace(), new Namespaces.Label(id.ns(), "", "")));
-        }
-
-        @Override
-        public void delete(Caller caller, ObjectId id) {
-            caller.require(Role.ADMIN, id.scope());
-            Outcome.await(store.commit(Txn.of(new DeleteKeys(id.key()))));
-        }
     }
 
     record QuotaMapper(Quotas quotas) implements SectionMapper {

@@ -22,7 +22,7 @@ record ObjectId(Section section, String ns, String name) implements Comparable<O
 
     /** Whether this is the Kubernetes controller's application or its grants, in the set of the deployment's manifest. */
     boolean isDeclaredByTheChart(@Nullable String owner) {
-        return "deployment".equals(owner)
+        return ApplyOptions.DEPLOYMENT_SET.equals(owner)
                 && (equals(new ObjectId(Section.APPLICATIONS, "default", "kubernetes-controller"))
                         || (section == Section.GRANTS && name.equals("application:default:kubernetes-controller")));
     }

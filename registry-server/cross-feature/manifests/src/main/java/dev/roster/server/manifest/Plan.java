@@ -6,7 +6,6 @@ import dev.roster.api.manifest.ManifestChange;
 import dev.roster.api.manifest.ManifestChange.ManifestAction;
 import dev.roster.server.config.git.GitSources;
 import dev.roster.server.config.reference.SecretStores;
-import dev.roster.server.feed.Namespaces;
 import dev.roster.server.manifest.Mistakes.Mistake;
 import dev.roster.server.manifest.NamespaceMappers.RulesMapper;
 import dev.roster.server.manifest.SectionMapper.Desired;
@@ -59,9 +58,15 @@ final class Plan implements SectionMapper.Context {
         this.current = current;
         Mistakes mistakes = new Mistakes();
         declared = Declarations.read(options.files(), mistakes);
+        if (isDeployment()) {
+            // Its grants must not fail for a namespace that was deleted, or that cannot get its record during an upgrade.
+            declared.entrySet().removeIf(
+                    one -> one.getKey().section() == Section.NAMESPACES && !Declarations.hasSettings(one.getValue()));
+        }
         outcome = new HashMap<>(current.forms());
         current.owners().forEach((id, set) -> {
-            if (set.equals(options.set()) && !declared.containsKey(id)) {
+            if (set.equals(options.set()) && !declared.containsKey(id)
+                    && !(isDeployment() && id.section() == Section.NAMESPACES)) {
                 obsolete.add(id);
             }
         });
@@ -76,17 +81,28 @@ final class Plan implements SectionMapper.Context {
         }))));
         mistakes.requireNone();
         if (options.prune()) {
-            obsolete.reversed().forEach(id -> mistakes.collect(() -> delete(id, mappers.apply(id.section()))));
+            obsolete.reversed().stream().filter(id -> !goesWithItsNamespace(id))
+                    .forEach(id -> mistakes.collect(() -> delete(id, mappers.apply(id.section()))));
             current.all().forEach(id -> mistakes.collect(() -> requireNoCascade(id)));
         }
         steps.stream().filter(this::isGitOrReview).forEach(step -> mistakes.collect(() -> requireNotBoth(step.id)));
         mistakes.collect(this::requireRoomInGroups);
-        mistakes.collect(() -> requireRoom(Section.NAMESPACES, Namespaces.MAX_LABELS));
+
         mistakes.collect(() -> requireRoom(Section.GIT, GitSources.MAX_SOURCES));
         mistakes.collect(this::requireRoomForStores);
         mistakes.requireNone();
         // These exclude each other, so either one comes after the removal of the other.
         steps.sort(Comparator.comparing(this::isGitOrReview));
+    }
+
+    /** That set is pruned without a confirmation, so it never deletes an environment. */
+    private boolean isDeployment() {
+        return options.set().equals(ApplyOptions.DEPLOYMENT_SET);
+    }
+
+    /** It stays in the deleted environment, and comes back with it. */
+    private boolean goesWithItsNamespace(ObjectId id) {
+        return id.section() != Section.NAMESPACES && obsolete.contains(id.sibling(Section.NAMESPACES));
     }
 
     List<Step> steps() {
@@ -108,6 +124,11 @@ final class Plan implements SectionMapper.Context {
     @Override
     public Map<String, String> secrets() {
         return options.secrets();
+    }
+
+    @Override
+    public void requireConfirmed(Deletion deletion) {
+        deletions.put(deletion.name(), deletion);
     }
 
     @Override
@@ -170,16 +191,25 @@ final class Plan implements SectionMapper.Context {
         mapper.obstacleToDeleting(caller, id).ifPresent(obstacle -> {
             throw mistake(id, obstacle);
         });
+        if (id.section() == Section.NAMESPACES) {
+            current.owners().forEach((other, set) -> {
+                if (other.ns().equals(id.ns()) && !set.equals(options.set())
+                        && !set.equals(ApplyOptions.DEPLOYMENT_SET)) {
+                    throw mistake(id, id + " has objects of the set '" + set + "'; keep it in the files, as '" + id.ns()
+                            + ": {}'");
+                }
+            });
+        }
         List<String> details = ExportedForm.differences(outcome.remove(id), null);
         details.addAll(switch (id.section()) {
             case APPLICATIONS -> List.of("its tokens are revoked");
-            case NAMESPACES -> List.of("anything else in it stays");
+            case NAMESPACES -> List.of("everything in it goes, and its tokens are revoked");
             case GIT -> List.of("its items stay");
             case SERVICES -> List.of("its instances stay");
             default -> List.<String>of();
         });
         steps.add(new Step(id, ManifestAction.DELETE, details, false, () -> mapper.delete(caller, id)));
-        mapper.deletion(caller, id).ifPresent(deletion -> deletions.put(deletion.name(), deletion));
+        mapper.deletion(caller, id).ifPresent(this::requireConfirmed);
         if (declared.keySet().stream().noneMatch(
                 other -> id.section().hasNamespace() ? other.ns().equals(id.ns()) : other.section() == id.section())) {
             addUnmentioned(id);

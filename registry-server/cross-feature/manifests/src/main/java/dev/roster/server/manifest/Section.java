@@ -19,7 +19,7 @@ enum Section {
 
     USERS("users", "user", "security/user/{name}", "user.put", "user.delete"), //
     GROUPS("groups", "group", "security/group/{name}", "group.put", "group.delete"), //
-    NAMESPACES("namespaces", "namespace", "namespace-labels/{ns}", "namespace.label", "namespace.remove"), //
+    NAMESPACES("namespaces", "namespace", "environments/{ns}", "environment.put", "environment.delete"), //
     QUOTA("quota", "quota", "security/quota/{ns}", "namespace.quota", "namespace.quota"), //
     PUBLISH_RULES("publishRules", "publish rules", "config/rules/{ns}", "config.set-rules", "config.set-rules"), //
     HISTORY_POLICY("historyPolicy", "history policy", "config/history/{ns}", "config.set-history-policy",

@@ -52,5 +52,8 @@ interface SectionMapper {
         void requireExisting(ObjectId id, YamlValue reference);
 
         Map<String, String> secrets();
+
+        /** Adds a deletion to those that the run must have confirmed, if anything depends on it. */
+        void requireConfirmed(Deletion deletion);
     }
 }
