@@ -43,7 +43,8 @@ public final class EnvCommand extends NamespaceOptions implements CommandGroup {
 
     @Override
     public List<Class<?>> actions() {
-        return List.of(ListEnvironments.class, Create.class, Change.class, Copy.class, Delete.class, Undelete.class);
+        return List.of(ListEnvironments.class, Create.class, Change.class, Copy.class, EnvDiffCommand.class,
+                Delete.class, Undelete.class);
     }
 
     @Command(name = "list", description = "Lists environments in their order.", footer = "%nExample: bin/roster env list --deleted")
