@@ -5106,7 +5106,7 @@ paths:
         No other member is asked. Role reader in any namespace.
       parameters:
         - {name: contains, in: query, description: 'Only namespaces whose name contains this', schema: {type: string, maxLength: 63}}
-        - {name: order, in: query, description: 'Order of the namespaces: the worst first, or by name', schema: {type: string, enum: [need, name], default: need}}
+        - {name: order, in: query, description: 'Order of the namespaces: the worst first, by name, or by the order of the environments', schema: {type: string, enum: [need, name, environment], default: need}}
         - {name: offset, in: query, description: 'Namespaces to skip', schema: {type: integer, format: int32, minimum: 0, default: 0}}
         - {name: limit, in: query, description: 'Maximum namespaces to list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 100}}
         - {name: findings, in: query, description: 'Maximum findings to list', schema: {type: integer, format: int32, minimum: 0, maximum: 200, default: 50}}

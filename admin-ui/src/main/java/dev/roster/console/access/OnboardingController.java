@@ -52,7 +52,8 @@ class OnboardingController {
     @PostMapping
     String create(@RequestParam MultiValueMap<String, String> fields, @RequestParam(defaultValue = "") String password,
             ConsoleUser user, Rights rights, Api api, Model model, HttpServletResponse response) {
-        OnboardingForm form = OnboardingForm.of(fields);
+        Environments known = shell(model).environments();
+        OnboardingForm form = OnboardingForm.of(fields, known);
         show(form, rights, model);
         Api tokenIssuer = user.tokenId() == null ? api : gateway.api(user.name(), password);
         Onboarding onboarding = new Onboarding(form, rights, api, user.token() == null ? null : tokenIssuer);
@@ -63,7 +64,16 @@ class OnboardingController {
             flaw = form.environments().stream().flatMap(ns -> formerOwner(api, ns, form.name()).stream()).findFirst()
                     .map(owner -> new Flaw("name", "onboarding.flaw.takes-over", owner));
             model.addAttribute("takesOver", flaw.isPresent());
+        } else if (flaw.isEmpty()) {
+            model.addAttribute("takesOver", true).addAttribute("tookOver", true);
         }
+        String missing = form.environments().stream().filter(ns -> known.find(ns).isEmpty())
+                .collect(Collectors.joining(", "));
+        boolean creates = missing.equals(fields.getFirst("create"));
+        if (flaw.isEmpty() && !missing.isEmpty() && !creates) {
+            flaw = Optional.of(new Flaw("others", "onboarding.flaw.missing", missing));
+        }
+        model.addAttribute("missing", missing).addAttribute("creates", creates);
         if (flaw.isPresent()) {
             response.setStatus(400);
             model.addAttribute("flaw", flaw.get());
@@ -97,15 +107,19 @@ class OnboardingController {
         return steps.stream().allMatch(Onboarding.Step::isDone);
     }
 
+    private static Shell shell(Model model) {
+        return (Shell) Objects.requireNonNull(model.getAttribute("shell"));
+    }
+
     private static void show(OnboardingForm form, Rights rights, Model model) {
-        Shell shell = (Shell) Objects.requireNonNull(model.getAttribute("shell"));
+        Shell shell = shell(model);
         String here = shell.namespace();
         if (rights.highest() != Role.ADMIN) {
             rights.require(Role.ADMIN, here);
         }
-        List<String> offered = Stream.concat(Stream.of(here), Environments.nearest(here, shell.namespaces()).stream())
+        List<String> offered = Stream.concat(Stream.of(here), shell.environments().nearest(here).stream())
                 .filter(ns -> rights.may(Role.ADMIN, ns)).limit(OFFERED).toList();
-        model.addAttribute("form", form).addAttribute("offered", Environments.inOrder(offered));
+        model.addAttribute("form", form).addAttribute("offered", shell.environments().inOrder(offered));
         model.addAttribute("others",
                 form.environments().stream().filter(ns -> !offered.contains(ns)).collect(Collectors.joining(", ")));
     }

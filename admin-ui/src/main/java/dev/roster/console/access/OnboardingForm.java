@@ -19,10 +19,10 @@ import org.springframework.util.MultiValueMap;
 record OnboardingForm(String name, List<String> environments, String team, List<String> members, boolean onCall,
         List<String> profiles, boolean secrets) {
 
-    static OnboardingForm of(MultiValueMap<String, String> fields) {
+    static OnboardingForm of(MultiValueMap<String, String> fields, Environments known) {
         UnaryOperator<String> text = field -> String.join(" ", fields.getOrDefault(field, List.of())).strip();
         return new OnboardingForm(text.apply("name"),
-                Environments.inOrder(Names.in(text.apply("environments") + " " + text.apply("others"))),
+                known.inOrder(Names.in(text.apply("environments") + " " + text.apply("others"))),
                 text.apply("team"), Names.in(text.apply("members")), text.apply("onCall").equals("true"),
                 Names.in(text.apply("profiles")), text.apply("secrets").equals("true"));
     }

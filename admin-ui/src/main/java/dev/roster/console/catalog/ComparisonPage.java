@@ -11,7 +11,6 @@ import dev.roster.api.security.Role;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Address;
-import dev.roster.console.layout.Environments;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.layout.Slice;
 import dev.roster.console.session.Rights;
@@ -105,7 +104,7 @@ final class ComparisonPage {
     static String show(String ns, PromotionForm form, Shell shell, Api api, Model model,
             HttpServletResponse response) {
         model.addAttribute("applications", Targets.applications(new Catalog(api, ns)));
-        List<String> others = Environments.nearest(ns, shell.namespaces()).stream()
+        List<String> others = shell.environments().nearest(ns).stream()
                 .filter(other -> shell.rights().maySome(Role.READER, other, Kind.ITEMS)).toList();
         List<String> near = others.stream().limit(MAX_NEAR).toList();
         String application = form.here().value("application");

@@ -3,7 +3,6 @@ package dev.roster.console.flags;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.flags.Flag;
-import dev.roster.console.layout.Environments;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.session.Rights;
 import java.util.List;
@@ -21,7 +20,7 @@ record Switch(String ns, @Nullable Flag flag, @Nullable String page, boolean edi
 
     /** Returns a namespace and the other stages of it whose configuration the user can see, in order. */
     static List<String> environments(String ns, Shell shell) {
-        return Environments.inOrder(Stream.concat(Stream.of(ns), Environments.family(ns, shell.namespaces()).stream()
+        return shell.environments().inOrder(Stream.concat(Stream.of(ns), shell.environments().family(ns).stream()
                 .filter(other -> !other.equals(ns) && shell.rights().maySome(Role.READER, other, Kind.ITEMS))
                 .limit(MAX_OTHER_ENVIRONMENTS)).toList());
     }

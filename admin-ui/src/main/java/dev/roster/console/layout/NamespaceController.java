@@ -1,5 +1,6 @@
 package dev.roster.console.layout;
 
+import dev.roster.api.environment.Environment;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.NamespaceStatus;
 import dev.roster.api.security.Grant.Kind;
@@ -7,6 +8,7 @@ import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.session.Rights;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -16,7 +18,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Chooses a namespace: from the list, or by name, since a namespace exists as soon as something is put into it. */
+/** Chooses a namespace: from the list, or by name. */
 @Controller
 class NamespaceController {
 
@@ -47,9 +49,10 @@ class NamespaceController {
         }
         String typed = q.strip().toLowerCase(Locale.ROOT);
         String wanted = typed.substring(0, Math.min(typed.length(), MAX_NAME));
-        boolean byName = sort.equals("name");
+        boolean byHealth = sort.equals("health");
         int first = Math.max(0, from);
-        ApiCall call = ApiCall.get("/overview").query("contains", wanted).query("order", byName ? "name" : "need")
+        ApiCall call = ApiCall.get("/overview").query("contains", wanted)
+                .query("order", byHealth ? "need" : "environment")
                 .query("limit", Slice.ROWS).query("findings", 0);
         GlobalOverview all = api.ask(call.query("offset", first), GlobalOverview.class);
         int start = Slice.start(first, Slice.ROWS, all.total());
@@ -58,7 +61,10 @@ class NamespaceController {
         }
         List<Row> rows = all.namespaces().stream().map(one -> Row.of(one, rights)).toList();
         model.addAttribute("all", all).addAttribute("found", new Slice<>(rows, start, all.total()));
-        model.addAttribute("q", wanted).addAttribute("byName", byName);
+        model.addAttribute("q", wanted).addAttribute("byHealth", byHealth);
+        model.addAttribute("deleted", api.list(ApiCall.get("/environments").query("deleted", true), Environment.class)
+                .items().stream().filter(one -> one.deletedAt() != null && one.name().contains(wanted))
+                .sorted(Comparator.comparing(Environment::deletedAt).reversed()).limit(Slice.ROWS).toList());
         return "console/layout/namespaces";
     }
 

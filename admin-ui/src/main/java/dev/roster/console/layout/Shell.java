@@ -7,6 +7,7 @@ import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,11 +16,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.MultiValueMap;
-import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.util.UriUtils;
 
 /** The frame of a page, in every model as {@code shell}. Lives as long as the request. */
@@ -43,12 +42,12 @@ public final class Shell {
     private final Locale language;
     private final @Nullable String here;
     private final String apiUrl;
-    private final Supplier<List<String>> namespaces;
+    private final Environments environments;
     private Supplier<Optional<OverviewCounts>> counts;
 
     Shell(@Nullable ConsoleUser user, Supplier<Rights> rights, String namespace, String path,
             MultiValueMap<String, String> query,
-            Theme theme, Locale language, @Nullable String here, String apiUrl, Supplier<List<String>> namespaces,
+            Theme theme, Locale language, @Nullable String here, String apiUrl, Environments environments,
             Supplier<Optional<OverviewCounts>> counts) {
         this.user = user;
         this.rights = rights;
@@ -61,7 +60,7 @@ public final class Shell {
         this.language = language;
         this.here = here;
         this.apiUrl = apiUrl;
-        this.namespaces = SingletonSupplier.of(namespaces);
+        this.environments = environments;
         this.counts = counts;
     }
 
@@ -128,8 +127,8 @@ public final class Shell {
     }
 
     /** The namespaces that are other stages of this one, with it, in their order. */
-    public List<String> environments() {
-        return Environments.family(namespace, namespaces()).stream().limit(MAX_ENVIRONMENTS).toList();
+    public List<String> stages() {
+        return environments.family(namespace).stream().limit(MAX_ENVIRONMENTS).toList();
     }
 
     /** The address of this page in another namespace, or of the nearest one that can exist there. */
@@ -145,9 +144,9 @@ public final class Shell {
         return Area.pathIn(other, area.key());
     }
 
-    /** Whether the page shows or changes something in a namespace that is named as production. */
+    /** Whether the page shows or changes something in a production environment. */
     public boolean production() {
-        return path.startsWith("/console/ns/") && Environments.isProduction(namespace);
+        return path.startsWith("/console/ns/") && environments.isProduction(namespace);
     }
 
     /** Takes the counts of the namespace from a page that has them anyway, which saves a call. */
@@ -236,15 +235,20 @@ public final class Shell {
         return namespace;
     }
 
-    /** All namespaces and the present one, in order. Asks the server when a template needs it. */
-    public List<String> namespaces() {
-        return namespaces.get();
+    public Environments environments() {
+        return environments;
     }
 
-    /** The namespaces that the switcher offers: the first few of {@code all}, and always the present one. */
-    public List<String> shortlist(List<String> all) {
-        return IntStream.range(0, all.size()).filter(at -> at < MAX_IN_SWITCHER || all.get(at).equals(namespace))
-                .mapToObj(all::get).toList();
+    /** The names of all namespaces, in order. */
+    public List<String> namespaces() {
+        return environments.names();
+    }
+
+    /** The namespaces that the switcher offers: the first few, of which previews give way, and always the present one. */
+    public List<String> shortlist() {
+        return environments.inOrder(Stream.concat(Stream.of(namespace).filter(rights()::enter),
+                namespaces().stream().sorted(Comparator.comparing(environments::expires)).limit(MAX_IN_SWITCHER))
+                .distinct().toList());
     }
 
     /** Key of the area that the page belongs to. */

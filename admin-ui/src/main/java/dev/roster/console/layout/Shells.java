@@ -1,9 +1,11 @@
 package dev.roster.console.layout;
 
+import dev.roster.api.environment.Environment;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.GatewayException;
 import dev.roster.console.gateway.ServerLink;
@@ -17,13 +19,12 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertyResolver;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseCookie;
 import org.springframework.security.core.Authentication;
@@ -39,6 +40,7 @@ import org.springframework.web.util.WebUtils;
 @ControllerAdvice("dev.roster.console")
 public class Shells {
     static final String DEFAULT_NAMESPACE = "default";
+    private static final String ENVIRONMENTS = Environments.class.getName();
     private static final String LAST_NAMESPACE = "ROSTER_NAMESPACE";
     private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?");
 
@@ -46,7 +48,7 @@ public class Shells {
     private final ServerLink server;
     private final @Nullable URI manual;
 
-    Shells(Gateway gateway, ServerLink server, Environment environment) {
+    Shells(Gateway gateway, ServerLink server, PropertyResolver environment) {
         this.manual = environment.getProperty("roster.console.manual-url", URI.class);
         this.gateway = gateway;
         this.server = server;
@@ -57,17 +59,24 @@ public class Shells {
         return NAMESPACE.matcher(name).matches();
     }
 
-    /** The frame of the page that answers {@code request}. */
+    /**
+     * The frame of the page that answers {@code request}.
+     *
+     * @throws NoSuchEnvironmentException before any controller can write to an environment that does not exist
+     */
     @ModelAttribute("shell")
     public Shell shell(HttpServletRequest request, HttpServletResponse response) {
         ConsoleUser user = user();
         Supplier<Rights> rights = user == null ? Shells::none : () -> PresentRights.of(user, request, gateway);
+        if (user != null) {
+            readEnvironments(user, request, rights);
+        }
         String namespace = namespace(request, rights);
         if (user != null && !namespace.equals(lastNamespace(request))) {
             response.addHeader(HttpHeaders.SET_COOKIE, ResponseCookie.from(LAST_NAMESPACE, namespace).path("/")
                     .httpOnly(true).secure(request.isSecure()).sameSite("Strict").build().toString());
         }
-        return shell(request, user, rights, namespace, () -> namespaces(user, rights.get(), namespace),
+        return shell(request, user, rights, namespace,
                 () -> user != null && rights.get().enter(namespace) ? counts(user, namespace) : Optional.empty());
     }
 
@@ -83,8 +92,7 @@ public class Shells {
         ConsoleUser user = user();
         Supplier<Rights> rights = user == null ? Shells::none : () -> PresentRights.before(user, request);
         String namespace = namespace(request, rights);
-        return shell(request, user, rights, namespace, () -> namespaces(null, rights.get(), namespace),
-                Optional::empty);
+        return shell(request, user, rights, namespace, Optional::empty);
     }
 
     private static Rights none() {
@@ -92,14 +100,14 @@ public class Shells {
     }
 
     private Shell shell(HttpServletRequest request, @Nullable ConsoleUser user, Supplier<Rights> rights,
-            String namespace, Supplier<List<String>> namespaces, Supplier<Optional<OverviewCounts>> counts) {
+            String namespace, Supplier<Optional<OverviewCounts>> counts) {
         String path = request.getRequestURI().substring(request.getContextPath().length());
         String query = request.getQueryString();
         String here = "GET".equals(request.getMethod()) ? query == null ? path : path + "?" + query : null;
         return new Shell(user, rights, namespace, path,
                 UriComponentsBuilder.newInstance().query(query).build().getQueryParams(), Theme.of(request),
                 LocaleContextHolder.getLocale(),
-                here, apiUrl(request), namespaces, counts);
+                here, apiUrl(request), environments(request).orElseGet(() -> new Environments(List.of())), counts);
     }
 
     private static @Nullable ConsoleUser user() {
@@ -107,26 +115,25 @@ public class Shells {
         return authentication != null && authentication.getPrincipal() instanceof ConsoleUser user ? user : null;
     }
 
-    /** That of the page, unless it is closed to the user: then the frame stays where its entries lead somewhere. */
+    /** That of the page, unless it is missing or closed to the user: then the frame stays where its entries lead somewhere. */
     private static String namespace(HttpServletRequest request, Supplier<Rights> rights) {
-        if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables
-                && variables.get("ns") instanceof String named && isNamespace(named) && rights.get().enter(named)) {
-            return named;
-        }
-        String last = lastNamespace(request);
-        return rights.get().enter(last) ? last : first(rights.get());
+        Optional<Environments> known = environments(request);
+        return Stream.of(named(request).stream(), Stream.of(lastNamespace(request), DEFAULT_NAMESPACE),
+                known.map(Environments::names).orElseGet(rights.get()::namespaces).stream()).flatMap(names -> names)
+                .filter(name -> rights.get().enter(name) && known.map(all -> all.find(name).isPresent()).orElse(true))
+                .findFirst().orElse(DEFAULT_NAMESPACE);
+    }
+
+    private static Optional<String> named(HttpServletRequest request) {
+        return request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables
+                && variables.get("ns") instanceof String named && isNamespace(named)
+                        ? Optional.of(named)
+                        : Optional.empty();
     }
 
     private static String lastNamespace(HttpServletRequest request) {
         Cookie cookie = WebUtils.getCookie(request, LAST_NAMESPACE);
         return cookie != null && isNamespace(cookie.getValue()) ? cookie.getValue() : DEFAULT_NAMESPACE;
-    }
-
-    /** The namespace to begin with: the first one that is not closed to the user. */
-    private static String first(Rights rights) {
-        return rights.enter(DEFAULT_NAMESPACE) || rights.namespaces().isEmpty()
-                ? DEFAULT_NAMESPACE
-                : rights.namespaces().getFirst();
     }
 
     private String apiUrl(HttpServletRequest request) {
@@ -135,20 +142,29 @@ public class Shells {
                 : ServletUriComponentsBuilder.fromContextPath(request).build().toUriString();
     }
 
-    private List<String> namespaces(@Nullable ConsoleUser user, Rights rights, String present) {
-        SortedSet<String> names = known(rights);
-        if (rights.enter(present)) {
-            names.add(present);
-        }
-        if (user != null) {
-            try {
-                names.addAll(gateway.api(user.token()).list(ApiCall.get("/namespaces"), String.class).items());
-            } catch (GatewayException e) {
-                // The page itself says that the server is away; a switcher with fewer names is no second message.
-                return List.copyOf(names);
+    /** Empty if the server has not listed them for this request. */
+    private static Optional<Environments> environments(HttpServletRequest request) {
+        return Optional.ofNullable((Environments) request.getAttribute(ENVIRONMENTS));
+    }
+
+    private void readEnvironments(ConsoleUser user, HttpServletRequest request, Supplier<Rights> rights) {
+        Api api = gateway.api(user.token());
+        ApiCall list = ApiCall.get("/environments");
+        // The page of a namespace that is closed to the user names the missing right instead.
+        Optional<String> named = named(request).filter(rights.get()::enter);
+        try {
+            Environments all = new Environments(api.list(list, Environment.class).items());
+            if (named.isPresent() && all.find(named.get()).isEmpty()) {
+                // It may just have been created on another member.
+                all = new Environments(api.list(list.query("consistency", "linearizable"), Environment.class).items());
             }
+            request.setAttribute(ENVIRONMENTS, all);
+            if (named.isPresent() && all.find(named.get()).isEmpty()) {
+                throw new NoSuchEnvironmentException(named.get());
+            }
+        } catch (GatewayException e) {
+            // The page itself says that the server is away; a switcher with fewer names is no second message.
         }
-        return List.copyOf(names);
     }
 
     private Optional<OverviewCounts> counts(ConsoleUser user, String namespace) {
@@ -160,14 +176,5 @@ public class Shells {
             // A page is of use without them.
             return Optional.empty();
         }
-    }
-
-    /** The namespaces that a user may see without anything being in them. */
-    public static SortedSet<String> known(Rights rights) {
-        SortedSet<String> names = new TreeSet<>(rights.namespaces());
-        if (rights.enter(DEFAULT_NAMESPACE)) {
-            names.add(DEFAULT_NAMESPACE);
-        }
-        return names;
     }
 }

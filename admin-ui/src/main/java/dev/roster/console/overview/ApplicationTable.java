@@ -33,8 +33,8 @@ record ApplicationTable(List<Column> columns, Slice<Row> rows) {
     /** @param link null where the application does not exist */
     record Cell(String namespace, @Nullable String link, String mark, String health, String facts) {}
 
-    static ApplicationTable of(ApplicationListing listing, MessageSource messages) {
-        List<String> all = Environments
+    static ApplicationTable of(ApplicationListing listing, Environments environments, MessageSource messages) {
+        List<String> all = environments
                 .inOrder(listing.statuses().stream().map(ApplicationStatus::namespace).distinct().toList());
         boolean aligned = all.size() <= MAX_COLUMNS;
         List<Row> rows = new ArrayList<>();
@@ -50,7 +50,7 @@ record ApplicationTable(List<Column> columns, Slice<Row> rows) {
                     .filter(cell -> aligned || cell.link != null).toList()));
         }
         return new ApplicationTable(
-                all.stream().filter(_ -> aligned).map(name -> new Column(name, Environments.isProduction(name)))
+                all.stream().filter(_ -> aligned).map(name -> new Column(name, environments.isProduction(name)))
                         .toList(),
                 new Slice<>(rows, listing.offset(), listing.total()));
     }

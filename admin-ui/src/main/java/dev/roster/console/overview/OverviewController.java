@@ -65,7 +65,9 @@ class OverviewController {
                 withoutMasterKey(cluster, api));
         model.addAttribute("findings", FindingRow.of(all.findings(), activity, rights));
         model.addAttribute("table",
-                all.applications() == null ? null : ApplicationTable.of(all.applications(), messages));
+                all.applications() == null
+                        ? null
+                        : ApplicationTable.of(all.applications(), shell.environments(), messages));
         model.addAttribute("q", q.strip());
         all.namespaces().stream().filter(one -> one.name().equals(shell.namespace())).findFirst()
                 .ifPresent(one -> shell.use(one.counts()));

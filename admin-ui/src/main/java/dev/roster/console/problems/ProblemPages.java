@@ -5,6 +5,7 @@ import dev.roster.client.RosterRejectedException;
 import dev.roster.console.gateway.ConfirmationNeededException;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.ServerAwayException;
+import dev.roster.console.layout.NoSuchEnvironmentException;
 import dev.roster.console.layout.Shells;
 import dev.roster.console.provider.ProviderException;
 import dev.roster.console.session.Destination;
@@ -96,6 +97,11 @@ class ProblemPages {
     @ExceptionHandler
     ModelAndView noSuchPage(NoSuchPageException e, HttpServletRequest request) {
         return pageWithForm(ProblemPage.of("no-page", 404), request);
+    }
+
+    @ExceptionHandler
+    ModelAndView noSuchEnvironment(NoSuchEnvironmentException e, HttpServletRequest request) {
+        return pageWithForm(ProblemPage.of("no-namespace", 404), request).addObject("wanted", e.name());
     }
 
     /** A parameter or a path that no link and no form of ours has, of the wrong type or with characters that no name has. */

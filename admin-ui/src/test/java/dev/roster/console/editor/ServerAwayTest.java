@@ -40,6 +40,9 @@ class ServerAwayTest {
     /** By the last part of the path. All else is an empty list. */
     private static final Map<String, String> ANSWERS = Map.of("orders", ITEM, "1", ITEM, "rollback", ITEM,
             "git", NO_GIT,
+            "environments",
+            """
+                    {"revision": 1, "items": [{"name": "default", "order": 0, "production": false, "copiesMayTake": []}]}""",
             "rollout-policy", POLICY,
             "identity", "{\"name\": \"orders-lead\", \"role\": \"editor\", \"everywhere\": \"editor\"}",
             "publish-rules", "{\"reviewRequired\": false, \"approvals\": 1, \"ownApproval\": false, \"number\": 0}",

@@ -3,6 +3,7 @@ package dev.roster.console.fake;
 import dev.roster.api.Problem;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
+import dev.roster.api.environment.Environment;
 import dev.roster.api.kubernetes.ControllerListing;
 import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.overview.Activity;
@@ -26,13 +27,13 @@ import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.ServerAwayException;
 import dev.roster.console.gateway.SessionStore;
 import dev.roster.console.gateway.StubApi;
-import dev.roster.console.layout.Shells;
 import dev.roster.console.session.Rights;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -249,6 +250,8 @@ public final class FakeRoster implements Gateway {
             case "GET /identity" -> caller;
             case "GET /users" -> List.copyOf(users.values());
             case "GET /namespaces" -> namespaces.stream().filter(rights::enter).sorted().toList();
+            case "GET /environments" -> visible(rights)
+                    .map(name -> new Environment(name, 0, false, null, List.of(), null, null, null, null)).toList();
             case "GET /namespaces/*/overview" -> new Overview(target.getPathSegments().get(1), 1, NONE, List.of(),
                     List.of(), List.of(), 0, List.of(), List.of(), List.of(), new ValueCounts(0, List.of()), null, null,
                     null, null, null, null, null, null, null);
@@ -261,9 +264,13 @@ public final class FakeRoster implements Gateway {
         return response;
     }
 
+    private Stream<String> visible(Rights rights) {
+        return Stream.of(List.of("default"), rights.namespaces(), namespaces).flatMap(Collection::stream)
+                .filter(rights::enter).distinct().sorted();
+    }
+
     private GlobalOverview overview(Rights rights, Map<String, String> query) {
-        List<NamespaceStatus> all = Stream.concat(Shells.known(rights).stream(), namespaces.stream())
-                .filter(rights::enter).distinct().sorted().map(name -> new NamespaceStatus(name, NONE, 0, 0)).toList();
+        List<NamespaceStatus> all = visible(rights).map(name -> new NamespaceStatus(name, NONE, 0, 0)).toList();
         return new GlobalOverview(1, all.size(), 0, NONE, List.of(),
                 all.stream().skip(Integer.parseInt(query.getOrDefault("offset", "0")))
                         .limit(Integer.parseInt(query.getOrDefault("limit", "100"))).toList(),

@@ -113,6 +113,7 @@ class LayoutTest extends PageTest {
 
     @Test
     void remembersTheNamespace() {
+        server.namespaces.add("staging");
         browser.signIn("reader").open("/console/ns/staging");
         browser.open("/console/tokens");
         assertThat(browser.page().select(".switcher-value").text()).isEqualTo("staging");
@@ -131,15 +132,14 @@ class LayoutTest extends PageTest {
         assertThat(browser.location()).isEqualTo("/console/ns/staging/access");
 
         browser.press(browser.button("Go"), Map.of("name", "not-there-yet"));
-        assertThat(browser.location()).isEqualTo("/console/ns/not-there-yet/access");
-        assertThat(browser.page().select(".switcher li a").eachText()).containsExactly("default", "not-there-yet",
-                "staging");
+        assertThat(browser.page().select("h1").text()).isEqualTo("No such namespace");
+        assertThat(browser.page().select(".switcher li a").eachText()).containsExactly("default", "staging");
     }
 
     @Test
     void refusesANamespaceThatCannotBe() {
         browser.signIn("reader").open("/console/namespaces");
-        browser.press(browser.button("Open"), Map.of("name", "<b>Not</b>"));
+        browser.press(browser.button("Go"), Map.of("name", "<b>Not</b>"));
 
         assertThat(browser.location()).isEqualTo("/console/namespaces");
         assertThat(browser.notice()).startsWith("“<b>Not</b>” is not a valid namespace name");

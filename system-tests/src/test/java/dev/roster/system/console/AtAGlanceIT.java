@@ -117,6 +117,7 @@ class AtAGlanceIT {
         console.open("/console");
         pressKeys("namespaces", "g", "n");
         assertThat(console.page().locator("#namespaces tbody tr")).hasCount(100);
+        console.follow("Health");
         assertThat(console.page().locator("#namespaces tbody tr").first()).containsText("production");
         look("namespaces");
     }

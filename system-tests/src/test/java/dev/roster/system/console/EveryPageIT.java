@@ -117,7 +117,8 @@ class EveryPageIT {
     Stream<DynamicTest> ofAllNamespaces() {
         return pages("/console",
                 List.of("", "/search?q=redis", "/search?q=settlement", "/search?q=nowhere", "/namespaces",
-                        "/namespaces?q=nowhere", "/cluster",
+                        "/namespaces?q=nowhere", "/namespaces/new", "/namespaces/production/settings",
+                        "/namespaces/production/copy", "/namespaces/production/delete", "/cluster",
                         "/cluster/members?do=add", "/cluster/restore", "/cluster/leases", "/cluster/finalize",
                         "/cluster/notifications", "/cluster/space",
                         "/protocols", "/agents", "/datacenters", "/audit",

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Page;
+import dev.roster.api.environment.EnvironmentSettings;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.UserRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.test.RosterServerExtension;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ class OnboardingIT {
 
     @Test
     void showsTheTokensAfterADoubleClick() {
+        roster.client().api().tell(ApiCall.put("/environments/staging").body(EnvironmentSettings.NONE));
         roster.client().security().putUser("eve", new UserRequest(Role.NONE, PASSWORD));
         try (ConsoleBrowser console = chromium.window(roster.address(), true)) {
             Page page = console.page();
@@ -37,6 +40,10 @@ class OnboardingIT {
             Map.of("#others", "production", "#team", "payments", "#members", "eve", "#profiles", "a/b", "#password",
                     roster.adminPassword()).forEach((field, text) -> page.locator("#onboarding " + field).fill(text));
             page.locator("[name=onCall]").check();
+            console.press("Create application");
+            look(console, "new-environment");
+            page.locator("[name=create]").check();
+            page.locator("#password").fill(roster.adminPassword());
             console.press("Create application");
             look(console, "incomplete");
 

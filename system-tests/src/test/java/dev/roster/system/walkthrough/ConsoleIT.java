@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import dev.roster.api.environment.EnvironmentSettings;
 import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.Grant;
@@ -15,6 +16,7 @@ import dev.roster.api.security.GrantsRequest;
 import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.UserRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.client.Credentials;
 import dev.roster.client.PageRequest;
 import dev.roster.system.console.Chromium;
@@ -118,6 +120,7 @@ class ConsoleIT {
     @ValueSource(booleans = {true, false})
     void givesATeamItsNamespace(boolean script) {
         String eve = script ? "eve" : "eve-noscript";
+        roster.client().api().tell(ApiCall.put("/environments/payments").body(EnvironmentSettings.NONE));
         roster.client().security().putUser(eve, new UserRequest(Role.NONE, "correct horse battery"));
         try (ConsoleBrowser console = chromium.window(roster.address(), script)) {
             console.signIn("admin", roster.adminPassword());
@@ -146,6 +149,7 @@ class ConsoleIT {
 
     @Test
     void makesAUserOwnerAndPutsThemOnCall() {
+        roster.client().api().tell(ApiCall.put("/environments/shop").body(EnvironmentSettings.NONE));
         roster.client().security().putUser("olive", new UserRequest(Role.NONE, "correct horse battery"));
         try (ConsoleBrowser console = chromium.window(roster.address(), true)) {
             console.signIn("admin", roster.adminPassword());

@@ -1,10 +1,12 @@
 package dev.roster.server.console;
 
+import dev.roster.api.environment.EnvironmentSettings;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.GrantsRequest;
 import dev.roster.api.security.Quota;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.UserRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.client.Credentials;
 import dev.roster.client.PageRequest;
 import dev.roster.client.RosterClient;
@@ -79,6 +81,7 @@ abstract class AdministrationTest {
         admin.security().users(ALL).items().stream().filter(user -> !user.name().equals("admin"))
                 .forEach(user -> admin.security().deleteUser(user.name()));
         for (String namespace : List.of("shop", "stock", "tools")) {
+            admin.api().tell(ApiCall.put("/environments/{name}", namespace).body(EnvironmentSettings.NONE));
             admin.grants().applications(namespace, ALL).items()
                     .forEach(application -> admin.grants().deleteApplication(namespace, application.name()));
             admin.grants().putQuota(namespace, new Quota(null, null, null, null));

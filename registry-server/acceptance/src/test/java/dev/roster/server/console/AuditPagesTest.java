@@ -1,5 +1,8 @@
 package dev.roster.server.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -7,15 +10,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.jsoup.nodes.Document;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 import java.util.zip.ZipInputStream;
+import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class AuditPagesTest extends ConsoleTest {
+
+    /** One without the entry of its creation. */
+    @BeforeEach
+    void useAnUntouchedNamespace() {
+        namespace += "-log";
+    }
 
     @Test
     void showsWhatChangedAndWhatWasRefused() {

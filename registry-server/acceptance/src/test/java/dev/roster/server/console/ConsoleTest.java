@@ -26,6 +26,12 @@ abstract class ConsoleTest extends ServerTest {
     void begin() {
         namespace = "console-" + COUNTER.incrementAndGet();
         browser = newBrowser();
+        create(namespace);
+    }
+
+    /** Creates an environment, since the console opens none that does not exist. */
+    protected final void create(String environment) {
+        assertThat(send(json(asAdmin("/api/v1/environments/" + environment), "PUT", "{}")).statusCode()).isIn(200, 201);
     }
 
     /** Another browser, with cookies of its own. */

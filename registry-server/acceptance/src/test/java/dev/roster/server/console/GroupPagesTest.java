@@ -87,7 +87,7 @@ class GroupPagesTest extends AdministrationTest {
 
         assertThat(browser.rows("table")).containsExactly(
                 List.of("shop", "Editor in the whole namespace", "payments group"));
-        browser.click("shop");
+        browser.open(browser.page().select("table a:matches(^shop$)").attr("href"));
         assertThat(browser.location()).isEqualTo("/console/ns/shop/access/group:payments");
     }
 

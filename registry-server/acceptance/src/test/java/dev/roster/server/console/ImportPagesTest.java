@@ -63,6 +63,7 @@ class ImportPagesTest extends ChangesTest {
     void copiesNoVersionThatThePreviewDidNotShow() {
         String source = namespace;
         namespace = "copy-of-" + source;
+        create(namespace);
         open("/imports/preview?copy=" + source);
         namespace = source;
         change("PUT", "/configs/orders", 1, "{'format':'yaml','content':'a: 3'}");
@@ -139,6 +140,7 @@ class ImportPagesTest extends ChangesTest {
     void copiesAnotherNamespaceAtOnceOrForReview() {
         String source = namespace;
         namespace = "copy-of-" + source;
+        create(namespace);
         open("/imports");
         push("Preview the copy", Map.of("copy", source));
         push("Copy 1 item");

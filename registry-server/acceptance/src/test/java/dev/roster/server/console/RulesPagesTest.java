@@ -12,7 +12,8 @@ class RulesPagesTest extends ChangesTest {
         publish("orders", "a: 1\n");
         signInAsAdmin().open("/console/namespaces?q=" + namespace);
         assertThat(browser.rows("#namespaces"))
-                .contains(List.of(namespace, "No findings", "0", "0 of 0", "1", "Admin", "No review needed"));
+                .contains(List.of(namespace, "No findings", "0", "0 of 0", "1", "Admin", "No review needed",
+                        "Settings Copy…"));
         open("/rules");
         push("Change review policy…", Map.of("required", "true", "approvals", "2"));
         assertThat(shown(".question")).contains("Current Editors can publish without review.",

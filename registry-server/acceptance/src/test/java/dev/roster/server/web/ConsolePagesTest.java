@@ -135,6 +135,7 @@ class ConsolePagesTest extends ServerTest {
     /** Forms that no page has: without fields, and with odd ones. They are about nobody and nothing that others need. */
     @Test
     void answersWhateverFormsSay() {
+        create("odd-form");
         signIn("/console");
         String token = token("/console/account");
         Set<String> fields = new TreeSet<>();
@@ -232,12 +233,18 @@ class ConsolePagesTest extends ServerTest {
             pages.add(pattern);
             return;
         }
-        for (String value : VALUES.getOrDefault(variable.group(1).replaceFirst("^app$", "item"), List.of("x"))) {
+        for (String value : VALUES.getOrDefault(
+                variable.group(1).replaceFirst("^app$", "item").replace("environment", "ns"), List.of("x"))) {
             addPages(pattern.substring(0, variable.start()) + value + pattern.substring(variable.end()), pages);
         }
     }
 
+    private void create(String environment) {
+        assertThat(send(json(asAdmin("/api/v1/environments/" + environment), "PUT", "{}")).statusCode()).isIn(200, 201);
+    }
+
     private void makeStates() {
+        create(EMPTY_NAMESPACE);
         put("/services/lasting/instances/main", "{\"host\":\"127.0.0.1\",\"port\":5432,\"persistent\":true}");
         put("/services/failing/instances/one", "{\"host\":\"::1\",\"port\":1,\"ttl\":\"P1D\",\"status\":\"down\","
                 + "\"checks\":[{\"id\":\"self\",\"ttl\":\"PT1H\"}]}");

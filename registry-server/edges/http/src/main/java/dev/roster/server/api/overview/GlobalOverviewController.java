@@ -7,8 +7,9 @@ import dev.roster.server.api.wire.SpaceRecords;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.capacity.SpaceCensus;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
-import dev.roster.server.feed.Namespaces;
+import dev.roster.server.environment.Environment;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.namespaces.Environments;
 import dev.roster.server.overview.NamespaceApplications;
 import dev.roster.server.overview.NamespaceHealth;
 import dev.roster.server.overview.NamespaceSummaries;
@@ -23,7 +24,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -46,17 +49,18 @@ final class GlobalOverviewController {
             .thenComparingInt(one -> one.counts().underWay()).reversed();
 
     private final NamespaceSummaries summaries;
-    private final Namespaces namespaces;
+    private final Environments environments;
     private final SpaceCensus census;
     private final ReadFence fence;
     private final ActivityRecords activity;
 
-    GlobalOverviewController(NamespaceSummaries summaries, Namespaces namespaces, SpaceCensus census, ReadFence fence,
+    GlobalOverviewController(NamespaceSummaries summaries, Environments environments, SpaceCensus census,
+            ReadFence fence,
             ActivityRecords activity) {
         this.activity = activity;
         this.census = census;
         this.summaries = summaries;
-        this.namespaces = namespaces;
+        this.environments = environments;
         this.fence = fence;
     }
 
@@ -72,8 +76,8 @@ final class GlobalOverviewController {
         if (contains.length() > MAX_NAME) {
             throw new InvalidArgumentException("contains", contains, "at most " + MAX_NAME + " characters");
         }
-        if (!order.equals("need") && !order.equals("name")) {
-            throw new InvalidArgumentException("order", order, "need or name");
+        if (!Set.of("need", "name", "environment").contains(order)) {
+            throw new InvalidArgumentException("order", order, "need, name or environment");
         }
         InvalidArgumentException.checkRange("offset", offset, 0, Integer.MAX_VALUE);
         InvalidArgumentException.checkRange("limit", limit, 0, MAX_NAMESPACES);
@@ -82,11 +86,15 @@ final class GlobalOverviewController {
         InvalidArgumentException.checkRange("applicationOffset", applicationOffset, 0, Integer.MAX_VALUE);
         long revision = fence.await(options.linearizable(), options.minRevision());
 
-        List<NamespaceHealth> all = summaries.ofAll(caller, namespaces.list(caller).names(), contains);
+        List<Environment> records = environments.list(caller, false);
+        List<NamespaceHealth> all = summaries.ofAll(caller, records.stream().map(Environment::name).toList(), contains);
         List<NamespaceStatus> statuses = all.stream().map(GlobalOverviewController::status).toList();
+        Map<String, Integer> orders = records.stream()
+                .collect(Collectors.toMap(one -> one.name().value(), Environment::order));
+        Comparator<NamespaceStatus> inOrder = Comparator.comparingInt(one -> orders.getOrDefault(one.name(), 0));
         Stream<NamespaceStatus> ordered = order.equals("name")
                 ? statuses.stream()
-                : statuses.stream().sorted(WORST_FIRST);
+                : statuses.stream().sorted(order.equals("need") ? WORST_FIRST.thenComparing(inOrder) : inOrder);
         ActivityRecords.Writer writer = activity.writer(caller, true);
         GlobalOverview overview = new GlobalOverview(revision, all.size(),
                 (int) statuses.stream().filter(one -> one.counts().attention() > 0).count(), sums(statuses),
