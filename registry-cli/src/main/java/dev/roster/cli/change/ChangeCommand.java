@@ -157,9 +157,18 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
         }
 
         private static long before(NamespaceApi api, String item, long version) {
-            return api.list(api.get("/configs/{item}/versions", item), ConfigVersion.class, Integer.MAX_VALUE).stream()
-                    .filter(one -> one.version() < version && one.action() != ConfigVersion.Action.STAGED)
-                    .mapToLong(ConfigVersion::version).max().orElse(0);
+            try {
+                return api.list(api.get("/configs/{item}/versions", item), ConfigVersion.class, Integer.MAX_VALUE)
+                        .stream()
+                        .filter(one -> one.version() < version && one.action() != ConfigVersion.Action.STAGED)
+                        .mapToLong(ConfigVersion::version).max().orElse(0);
+            } catch (RosterRejectedException e) {
+                if (e.is("config-not-found")) {
+                    // It was deleted, and has been removed for good.
+                    return 0;
+                }
+                throw e;
+            }
         }
 
         private static String name(String item, long version) {

@@ -108,7 +108,7 @@ public final class Environments {
                 settings, now);
     }
 
-    /** @param now from when the TTL counts */
+    /** Does the same, with a TTL that counts from a given time. */
     public Saved put(Caller caller, NamespaceName name, EnvironmentSettings settings, Instant now) {
         Caller admin = caller.withDeleted();
         admin.require(Role.ADMIN, AccessScope.of(name));

@@ -34,8 +34,8 @@ final class ManifestWriter {
         Map<Section, Map<String, Object>> bySection = new EnumMap<>(Section.class);
         ids.forEach(id -> bySection.computeIfAbsent(id.section(), _ -> new TreeMap<>()).put(id.name(), forms.get(id)));
         Map<String, Object> sections = new LinkedHashMap<>();
-        if (bySection.remove(Section.NAMESPACES) instanceof Map<String, Object> only
-                && only.get("") instanceof Map<?, ?> fields) {
+        Map<String, Object> own = bySection.remove(Section.NAMESPACES);
+        if (own != null && own.get("") instanceof Map<?, ?> fields) {
             fields.forEach((field, value) -> sections.put(field.toString(), value));
         }
         bySection.forEach((section, byName) -> sections.put(section.field,
