@@ -7749,12 +7749,20 @@ paths:
     delete:
       operationId: deleteApplication
       tags: [access]
-      summary: Delete an application with its tokens, grants and supplied metadata
-      description: Role admin in the namespace. Its instances and configuration stay.
+      summary: Delete an application's account with its tokens, grants and supplied metadata
+      description: Role admin in the namespace; for a pipeline, a global admin. Instances that use the account lose their registration. Items stay, unless you retire the application instead.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/application'
+        - $ref: '#/components/parameters/previewDeletion'
+        - $ref: '#/components/parameters/confirm'
       responses:
+        '200':
+          description: The preview
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Deletion'}
         '204':
           description: The application is deleted
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
@@ -7763,6 +7771,88 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/HolderNotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/applications/{application}/retire:
+    post:
+      operationId: retireApplication
+      tags: [access]
+      summary: Retire an application with its account, tokens, grants, items and service
+      description: |
+        Role admin in each environment. Where review is required, a change set asks to delete the items; where Git is followed, the
+        response names their files. Repeat the request to complete it.
+      parameters:
+        - $ref: '#/components/parameters/application'
+        - {name: namespace, in: query, description: The one environment; required unless `allEnvironments` is true, schema: {$ref: '#/components/schemas/NamespaceName'}, example: default}
+        - {name: allEnvironments, in: query, description: 'With true, every environment in which the caller sees it', schema: {type: boolean, default: false}, example: false}
+        - $ref: '#/components/parameters/previewDeletion'
+        - $ref: '#/components/parameters/confirm'
+      responses:
+        '200':
+          description: What goes, and what remains
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Retirement'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/HolderNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/applications/{application}/undelete:
+    post:
+      operationId: undeleteApplication
+      tags: [access]
+      summary: Bring a retired application back, without its tokens
+      description: Role admin in each environment. A grant comes back only if the caller may give it.
+      parameters:
+        - $ref: '#/components/parameters/application'
+        - {name: namespace, in: query, description: The one environment; required unless `allEnvironments` is true, schema: {$ref: '#/components/schemas/NamespaceName'}, example: default}
+        - {name: allEnvironments, in: query, description: 'With true, every environment in which the caller sees it', schema: {type: boolean, default: false}, example: false}
+      responses:
+        '200':
+          description: Where it is back, and what is not
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UndeletedApplication'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/HolderNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/retired-applications:
+    get:
+      operationId: listRetiredApplications
+      tags: [access]
+      summary: List the applications that can be brought back
+      description: Role admin in a namespace; lists those of the caller's namespaces.
+      parameters:
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: A page of retired applications
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RetiredApplicationPage'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -10603,6 +10693,28 @@ components:
         createdAt: {type: string, format: date-time}
         revision: {type: integer, format: int64}
         pipeline: {type: boolean, description: 'Whether it is the account of a pipeline, which has only its grants'}
+    Retirement:
+      type: object
+      required: [deletion, remaining]
+      properties:
+        deletion: {$ref: '#/components/schemas/Deletion'}
+        remaining: {type: array, items: {type: string}, description: 'What stays, each with its reason and next step'}
+    RetiredApplication:
+      type: object
+      required: [namespace, name, retiredAt, retiredBy, restorableUntil, remaining]
+      properties:
+        namespace: {type: string}
+        name: {type: string}
+        retiredAt: {type: string, format: date-time}
+        retiredBy: {type: string}
+        restorableUntil: {type: string, format: date-time}
+        remaining: {type: array, items: {type: string}, description: 'What is still there, each with its reason and next step'}
+    UndeletedApplication:
+      type: object
+      required: [namespaces, remaining]
+      properties:
+        namespaces: {type: array, items: {type: string}, description: Where it is back}
+        remaining: {type: array, items: {type: string}, description: 'What is not back, each with its reason or next step'}
     ApplicationTokenRequest:
       type: object
       additionalProperties: false
@@ -14510,6 +14622,13 @@ components:
       properties:
         revision: {type: integer, format: int64}
         items: {type: array, items: {$ref: '#/components/schemas/Application'}}
+        nextCursor: {type: string}
+    RetiredApplicationPage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/RetiredApplication'}}
         nextCursor: {type: string}
     HolderGrantsPage:
       type: object

@@ -83,8 +83,11 @@ public interface GrantOperations {
     /** Creates or updates an application. */
     Application putApplication(String namespace, String name, ApplicationRequest request);
 
-    /** Deletes an application with its tokens and grants; its instances and configuration stay. */
+    /** Deletes an application's account with its tokens and grants. Rejected while it has instances or recently used tokens. */
     void deleteApplication(String namespace, String name);
+
+    /** Deletes an application's account even if it is in use. Instances that use it lose their registration. */
+    void deleteApplicationInUse(String namespace, String name);
 
     /** Issues a token for an application. Not retried if the response is lost. */
     IssuedToken issueToken(String namespace, String application, ApplicationTokenRequest request);

@@ -97,6 +97,11 @@ record HttpGrants(Session session) implements GrantOperations {
     }
 
     @Override
+    public void deleteApplicationInUse(String namespace, String name) {
+        session.tell(Call.idempotent("DELETE", application(namespace, name), null).withQuery("confirm", name));
+    }
+
+    @Override
     public IssuedToken issueToken(String namespace, String application, ApplicationTokenRequest request) {
         return session.ask(Call.unrepeatable("POST", application(namespace, application).literal("/tokens"), request),
                 IssuedToken.class);

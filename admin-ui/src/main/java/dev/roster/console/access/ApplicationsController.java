@@ -117,33 +117,6 @@ class ApplicationsController {
         return tab(ns, application, rights, api, model);
     }
 
-    @GetMapping("/{application}/delete")
-    String confirmDeletion(@PathVariable String ns, @PathVariable String application, Rights rights, Api api,
-            Model model, HttpServletResponse response) {
-        rights.require(Role.ADMIN, ns);
-        model.addAttribute("name", application);
-        if (find(api, ns, application).isEmpty()) {
-            response.setStatus(404);
-            return "console/access/application-gone";
-        }
-        return "console/access/application-delete";
-    }
-
-    @PostMapping("/{application}/delete")
-    String delete(@PathVariable String ns, @PathVariable String application, Api api,
-            RedirectAttributes redirect) {
-        try {
-            api.tell(ApiCall.delete("/namespaces/{ns}/applications/{application}", ns, application));
-        } catch (RefusedException e) {
-            if (!e.is("holder-not-found")) {
-                throw e;
-            }
-        }
-        Flash.done(redirect, "applications.deleted", application);
-        redirect.addAttribute("ns", ns);
-        return LIST;
-    }
-
     static Optional<Application> find(Api api, String ns, String name) {
         return api.all(ApiCall.get("/namespaces/{ns}/applications", ns), Application.class)
                 .filter(found -> found.name().equals(name))
@@ -155,6 +128,8 @@ class ApplicationsController {
                 ApiCall.get("/namespaces/{ns}/applications", ns).query("limit", PAGE_SIZE).query("cursor", cursor),
                 Application.class));
         model.addAttribute("ends", EndingTokens.byApplication(api, ns, moments.now()));
+        model.addAttribute("retired",
+                RetirementController.retired(api).filter(one -> one.namespace().equals(ns)).toList());
         model.addAttribute("first", cursor == null);
         return "console/access/applications";
     }

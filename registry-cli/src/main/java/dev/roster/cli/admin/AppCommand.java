@@ -4,8 +4,11 @@ import dev.roster.api.Page;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.Token;
+import dev.roster.cli.command.CommandGroup;
+import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Json;
 import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.NamespaceOptions;
 import dev.roster.cli.connection.ServerConnection;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,22 +27,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
 import tools.jackson.core.type.TypeReference;
 
 /** Registers an application with a running server, and prints what to add to its configuration. */
 @Command(name = "app", description = "Creates a token for an application, and prints what to add to its pom.xml and application.yaml.", footer = "%nExample: bin/roster app orders --profiles=production")
-public final class AppCommand implements Callable<String> {
+public final class AppCommand implements Callable<String>, CommandGroup {
     private static final String NOT_RENEWABLE = "\nWarning: the application cannot renew this token. For one that it can, "
             + "run the command with a name and password instead of a token.";
 
     @Mixin
     private final ServerConnection server = new ServerConnection();
 
-    @Parameters(paramLabel = "NAME", description = "The spring.application.name.")
+    @Parameters(paramLabel = "NAME", arity = "0..1", description = "The spring.application.name.")
     private String name = "";
 
     @Option(names = {"-n",
-            "--namespace"}, paramLabel = "NAMESPACE", description = "The application's namespace. Default: that of the context, or default.")
+            "--namespace"}, scope = ScopeType.INHERIT, paramLabel = "NAMESPACE", description = "The application's namespace. Default: that of the context, or default.")
     private @Nullable String givenNamespace;
     private String namespace = "";
 
@@ -59,7 +63,23 @@ public final class AppCommand implements Callable<String> {
     private @Nullable String file;
 
     @Override
+    public List<Class<?>> actions() {
+        return List.of(RetireCommands.Retire.class, RetireCommands.Undelete.class);
+    }
+
+    NamespaceOptions options() {
+        return new NamespaceOptions(server, givenNamespace);
+    }
+
+    boolean namesANamespace() {
+        return givenNamespace != null;
+    }
+
+    @Override
     public String call() throws IOException, Refused {
+        if (name.isEmpty()) {
+            throw new Refused(ExitCode.USAGE, "Missing required parameter: 'NAME'");
+        }
         namespace = server.namespace(givenNamespace);
         Path target = Path.of(file == null ? name + ".token" : file).toAbsolutePath();
         if (Files.exists(target)) {

@@ -149,7 +149,7 @@ public final class TokenCommand implements CommandGroup {
                 throw new Refused(
                         "That is neither the id of a token nor the name of a pipeline. 'token list' shows both.");
             }
-            api.client().api().tell(api.delete("/applications/{name}", name));
+            api.client().api().tell(api.delete("/applications/{name}", name).query("confirm", name));
             return Result.of(Map.of("pipeline", name),
                     "The pipeline " + name + " is removed, with its tokens and grants.");
         }

@@ -179,6 +179,9 @@ import dev.roster.api.coordination.SignOfLife;
 import dev.roster.api.coordination.ValueRequest;
 import dev.roster.api.deletion.Deletion;
 import dev.roster.api.deletion.DependentToken;
+import dev.roster.api.deletion.RetiredApplication;
+import dev.roster.api.deletion.Retirement;
+import dev.roster.api.deletion.UndeletedApplication;
 import dev.roster.api.environment.Environment;
 import dev.roster.api.environment.EnvironmentCopy;
 import dev.roster.api.environment.EnvironmentCopyRequest;
@@ -364,7 +367,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ForecastRequest.class, ForecastGroup.class, PropertyForecast.class, PublishRequest.class,
             NamedSecret.class, ProposedSecret.class, SecretChangeRequest.class, SecretChanged.class,
             Environment.class, EnvironmentSettings.class, EnvironmentCopy.class, EnvironmentCopyRequest.class,
-            Deletion.class, DependentToken.class, SecretMoveRequest.class, SecretMoved.class, ReferenceStatus.class,
+            Deletion.class, DependentToken.class, Retirement.class, RetiredApplication.class,
+            UndeletedApplication.class, SecretMoveRequest.class, SecretMoved.class, ReferenceStatus.class,
             SecretStore.class,
             SecretStoreRequest.class, StoreAccess.class,
             StoreConnection.class, StoreFailure.class,

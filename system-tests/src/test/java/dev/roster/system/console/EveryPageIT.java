@@ -100,7 +100,8 @@ class EveryPageIT {
                 "/coordination/counters/invoice-number",
                 "/keys?key=/features/checkout/pay-later", "/keys/edit?key=/jobs/nightly-report/owner",
                 "/keys/delete?prefix=/routes/",
-                "/access/quota", "/access/who?role=READER", "/access/user:cart-team", "/applications/orders")));
+                "/access/quota", "/access/who?role=READER", "/access/user:cart-team", "/applications/orders",
+                "/applications/orders/retire")));
     }
 
     @TestFactory

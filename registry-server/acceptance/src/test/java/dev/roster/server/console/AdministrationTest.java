@@ -83,7 +83,7 @@ abstract class AdministrationTest {
         for (String namespace : List.of("shop", "stock", "tools")) {
             admin.api().tell(ApiCall.put("/environments/{name}", namespace).body(EnvironmentSettings.NONE));
             admin.grants().applications(namespace, ALL).items()
-                    .forEach(application -> admin.grants().deleteApplication(namespace, application.name()));
+                    .forEach(application -> admin.grants().deleteApplicationInUse(namespace, application.name()));
             admin.grants().putQuota(namespace, new Quota(null, null, null, null));
         }
         admin.security().tokens(ALL).items().forEach(token -> admin.security().revokeToken(token.id()));

@@ -37,7 +37,7 @@ class ApplicationAccessPagesTest extends AdministrationTest {
         assertThat(browser.page().select("#secrets [selected]").val()).as("for its replacement").isEqualTo("true");
         assertThat(browser.page().select("#renewableFor option").eachText()).contains("1 year", "10 years");
         assertThat(browser.open("/console/tokens").select("tr:contains(orders) > *").eachText()).containsExactly(
-                "orders in production created 3 minutes ago", "shop:orders created by admin", "Application", "shop",
+                "orders in production created 3 minutes ago issued by admin", "shop:orders", "Application", "shop",
                 "in 89 days renewable until " + LocalDate.ofInstant(admin.security().tokens(ALL).items().stream()
                         .flatMap(token -> Stream.ofNullable(token.renewableUntil())).findFirst().orElseThrow(),
                         ZoneOffset.UTC),
@@ -76,7 +76,8 @@ class ApplicationAccessPagesTest extends AdministrationTest {
         assertThat(browser.rows("table")).containsExactly(
                 List.of("payments group mira", "Editor as an owner of orders", "Edit"),
                 List.of("mira user", "Editor on all kinds of resources named ord*", "Edit"),
-                List.of("<b>orders created 3 minutes ago", "none", "in 11 hours", "no record", "Revoke"));
+                List.of("<b>orders created 3 minutes ago issued by admin", "none", "in 11 hours", "no record",
+                        "Revoke"));
     }
 
     @Test
@@ -160,13 +161,14 @@ class ApplicationAccessPagesTest extends AdministrationTest {
     }
 
     @Test
-    void deletesAfterAConfirmation() {
+    void retiresAfterAConfirmation() {
         admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of()));
         browser.signIn("admin").open(PAGE + "/orders");
-        browser.click("Delete…");
-        browser.press(browser.button("Delete application"), Map.of());
+        browser.click("Retire…");
+        browser.press(browser.button("Retire in shop"), Map.of());
 
-        assertThat(browser.notice()).isEqualTo("Application “orders” deleted.");
-        assertThat(browser.page().select(".card-empty").text()).startsWith("No applications in this namespace yet.");
+        assertThat(browser.notice()).isEqualTo("Application “orders” retired.");
+        assertThat(browser.open(PAGE).select(".card-empty").text())
+                .startsWith("No applications in this namespace yet.");
     }
 }

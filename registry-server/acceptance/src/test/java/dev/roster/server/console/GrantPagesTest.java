@@ -218,7 +218,7 @@ class GrantPagesTest extends AdministrationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {PAGE, PAGE + "/user:eve", PAGE + "/who", "/console/ns/shop/applications",
-            "/console/ns/shop/applications/orders/delete"})
+            "/console/ns/shop/applications/orders/retire"})
     void isForAdminsOfTheNamespace(String page) {
         putGrants("stock", "user:eve", List.of(new Grant(Role.ADMIN)));
         browser.signIn("eve").open("/console/ns/stock");

@@ -3,27 +3,20 @@ package dev.roster.server.api.description;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.ServerTest;
-import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.environment.Environment;
 import dev.roster.server.fixture.RawConnection;
 import dev.roster.server.fixture.RawConnection.Answer;
-import dev.roster.server.security.AuditContext;
-import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.Txn;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -79,6 +72,7 @@ class AccessTableTest extends ServerTest {
             PUT /api/v1/groups/{group} | group=access-new | {}
             DELETE /api/v1/groups/{group} | group=access-new
             POST /api/v1/namespaces/{namespace}/applications/{application}/tokens | | {"description":"x"}
+            POST /api/v1/applications/{application}/retire | preview=true
             DELETE /api/v1/users/{user} | user=access-new
             POST /api/v1/tokens | | {"description":"own","ttl":"PT1H"}
             GET /api/v1/namespaces/{namespace}/barriers/{name} | name=standing
@@ -139,9 +133,7 @@ class AccessTableTest extends ServerTest {
                 .filter(line -> !line.startsWith("#") && !line.isBlank()).toList();
         for (String namespace : List.of("pr-main", "production")) {
             Map<String, String> values = furnish(namespace, namespace);
-            Outcome.await(AuditContext.outside(() -> store.commit(Txn.of(
-                    new Environment(new NamespaceName(namespace), 1, true, null, Set.of(), Instant.EPOCH, null, null)
-                            .put()))));
+            make("PUT", "/api/v1/environments/" + namespace, "{\"production\":true}");
             JsonNode issued = make("POST", "/api/v1/tokens", """
                     {"description":"ci","pipeline":"ci-%s","grants":[{"namespace":"pr-*","grants":[{"role":"admin"}]},
                       {"namespace":"pro*","grants":[{"role":"admin"}]}]}""".formatted(namespace));
@@ -163,6 +155,12 @@ class AccessTableTest extends ServerTest {
                 }
             }
             assertThat(allowed).as(namespace).isEmpty();
+            for (String path : List.of("/applications/orders/retire?namespace=",
+                    "/applications/orders/undelete?namespace=")) {
+                assertThat(send(
+                        withToken(json(get("/api/v1" + path + namespace), "POST", ""), issued.get("secret").asString()))
+                        .statusCode()).as(path).isEqualTo(403);
+            }
         }
     }
 

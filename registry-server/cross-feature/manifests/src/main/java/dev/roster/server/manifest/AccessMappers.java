@@ -4,10 +4,8 @@ import dev.roster.api.deletion.Deletion;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.check.MetadataSupply;
-import dev.roster.server.deletion.Deletions;
 import dev.roster.server.manifest.SectionMapper.Desired;
-import dev.roster.server.registry.RegistryView;
+import dev.roster.server.retirement.Retirements;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Application;
 import dev.roster.server.security.ApplicationName;
@@ -22,8 +20,6 @@ import dev.roster.server.security.OriginalName;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.UserName;
 import dev.roster.server.security.Users;
-import dev.roster.server.store.ReadView;
-import dev.roster.server.store.Store;
 import io.grpc.Context;
 import java.time.Instant;
 import java.util.List;
@@ -120,8 +116,7 @@ final class AccessMappers {
         }
     }
 
-    record ApplicationMapper(Applications applications, MetadataSupply metadata, Deletions deletions,
-            Store store) implements SectionMapper {
+    record ApplicationMapper(Applications applications, Retirements retirements) implements SectionMapper {
 
         @Override
         public Optional<Object> find(Caller caller, ObjectId id) {
@@ -139,18 +134,15 @@ final class AccessMappers {
 
         @Override
         public Optional<Deletion> deletion(Caller caller, ObjectId id) {
-            ReadView view = store.view();
-            return Optional.of(new Deletion(id.ns() + "/" + id.name(), List.of(id + " with its tokens"),
-                    RegistryView.withUnhealthy(view)
-                            .instances(id.namespace(), one -> one.key().service().name().value().equals(id.name()),
-                                    Integer.MAX_VALUE)
-                            .stream().map(one -> one.key().toString()).toList(),
-                    deletions.recentlyUsed(Applications.tokens(view, name(id))), null, null));
+            Deletion found = retirements.describeAccount(caller, name(id));
+            return Optional
+                    .of(new Deletion(id.ns() + "/" + id.name(), List.of(id + " with its tokens"), found.instances(),
+                            found.tokens(), found.reason(), found.restorableUntil()));
         }
 
         @Override
         public void delete(Caller caller, ObjectId id) {
-            applications.delete(caller, name(id), () -> metadata.remove(caller, name(id)));
+            retirements.deleteConfirmedAccount(caller, name(id));
         }
 
         @Override

@@ -8,7 +8,6 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.HistoryPolicies;
 import dev.roster.server.config.NamespaceRules;
-import dev.roster.server.config.check.MetadataSupply;
 import dev.roster.server.config.git.GitSources;
 import dev.roster.server.config.reference.SecretStores;
 import dev.roster.server.deletion.Deletions;
@@ -20,6 +19,7 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.registry.ServiceDefinitions;
+import dev.roster.server.retirement.Retirements;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Applications;
 import dev.roster.server.security.AuditContext;
@@ -59,8 +59,8 @@ public final class Manifests {
     private final Semaphore turn = new Semaphore(1, true);
 
     public Manifests(Store store, Namespaces namespaces, Users users, Groups groups, Applications applications,
-            MetadataSupply metadata, Grants grants, Quotas quotas, NamespaceRules rules, HistoryPolicies policies,
-            GitSources sources, SecretStores secretStores, ServiceDefinitions definitions, Deletions deletions,
+            Retirements retirements, Grants grants, Quotas quotas, NamespaceRules rules, HistoryPolicies policies,
+            GitSources sources, SecretStores secretStores, ServiceDefinitions definitions,
             Environments environments, EnvironmentDeletions environmentDeletions, InstantSource clock) {
         this.store = store;
         this.namespaces = namespaces;
@@ -68,7 +68,7 @@ public final class Manifests {
         mappers = section -> switch (section) {
             case USERS -> new AccessMappers.UserMapper(users);
             case GROUPS -> new AccessMappers.GroupMapper(groups);
-            case APPLICATIONS -> new AccessMappers.ApplicationMapper(applications, metadata, deletions, store);
+            case APPLICATIONS -> new AccessMappers.ApplicationMapper(applications, retirements);
             case GRANTS -> new AccessMappers.GrantMapper(grants);
             case NAMESPACES -> new EnvironmentMapper(environments, environmentDeletions, store, clock);
             case QUOTA -> new NamespaceMappers.QuotaMapper(quotas);

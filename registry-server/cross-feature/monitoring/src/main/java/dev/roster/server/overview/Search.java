@@ -15,7 +15,10 @@ import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.health.HealthSurvey;
 import dev.roster.server.registry.health.InstanceAddresses;
 import dev.roster.server.registry.health.ServiceHealth;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.Application;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice.Position;
@@ -25,7 +28,9 @@ import dev.roster.server.store.Store;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +68,7 @@ public final class Search {
         Found found = new Found(config.revision(), question.hits(), question.hits(), question.hits(), properties,
                 question.hits(), scan);
         if (from == null) {
-            findInRegistry(RegistryView.withUnhealthy(view), caller, question, found);
+            findInRegistry(view, caller, question, found);
             findItems(config, caller, question, found.items());
         }
         if (from == null && readers) {
@@ -75,13 +80,22 @@ public final class Search {
         return found;
     }
 
-    private void findInRegistry(RegistryView registry, Caller caller, Question question, Found found) {
+    private void findInRegistry(ReadView view, Caller caller, Question question, Found found) {
+        RegistryView registry = RegistryView.withUnhealthy(view);
         NamespaceName only = question.namespace();
         List<ServiceHealth> readable = (only == null ? registry.namespaces().stream() : Stream.of(only))
                 .filter(namespace -> caller.maySomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES))
                 .flatMap(namespace -> survey.byName(namespace).stream())
                 .filter(service -> caller.may(Role.READER, service.key().place())).toList();
-        question.named(readable, question::nameOf)
+        Set<ServiceKey> registered = readable.stream().map(ServiceHealth::key).collect(Collectors.toSet());
+        // An application exists from the creation of its account.
+        Stream<ServiceHealth> others = Application.all(view)
+                .filter(name -> only == null || only.equals(name.namespace()))
+                .filter(name -> ServiceName.isValid(name.name()))
+                .map(name -> new ServiceKey(name.namespace(), new ServiceName(name.name())))
+                .filter(key -> !registered.contains(key) && caller.may(Role.READER, key.place()))
+                .map(HealthSurvey::unregistered);
+        question.named(Stream.concat(readable.stream(), others).toList(), question::nameOf)
                 .forEach(service -> found.services().add(service.key().namespace(), service));
         for (ServiceHealth service : readable) {
             found.instances().add(service.key().namespace(), service.addresses().count(question.text()),

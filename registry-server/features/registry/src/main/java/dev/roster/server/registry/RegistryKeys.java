@@ -11,6 +11,7 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The keys of the registry, see the package's description. */
 public final class RegistryKeys {
@@ -153,6 +154,12 @@ public final class RegistryKeys {
     /** Returns the range of the definition of a service and all its instances. */
     static KeyRange all(ServiceKey service) {
         return KeyRange.prefix(service(service));
+    }
+
+    /** Returns the ranges of all that is kept of a service and its instances. */
+    static List<KeyRange> everything(ServiceKey service) {
+        return Stream.of(ROOT, KNOWN, UNHEALTHY, DETAILS, REPORTS, OVERRIDES, DEFERRED)
+                .map(prefix -> KeyRange.prefix(service(prefix, service))).toList();
     }
 
     /** Returns the range of all instances of a service. */

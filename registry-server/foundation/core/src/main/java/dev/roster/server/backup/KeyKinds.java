@@ -57,7 +57,7 @@ public final class KeyKinds {
         /** It stays, unless the request asks for the backup's. */
         ACCESS("security/", "cluster/restore/excluded/console-session/", "config/rules/", "config/rollout-policy/",
                 "config/secret-store/", "config/secret-store-state/", "config/secret-store-removed/",
-                "config/secret-store-expiry/",
+                "config/secret-store-expiry/", "retired-applications/",
                 "manifest-owners/"),
 
         /** It is work in progress, which ends. */

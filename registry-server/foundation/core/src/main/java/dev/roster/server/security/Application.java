@@ -61,9 +61,6 @@ public record Application(ApplicationName name, List<String> profiles, boolean p
      * configuration that Spring Boot loads and its feature flags, and use the coordination keys named after it.
      */
     List<Grant> ownGrants() {
-        if (pipeline) {
-            return List.of();
-        }
         String own = name.name();
         List<Grant> grants = new ArrayList<>(List.of(new Grant(Role.APPLICATION, Kind.SERVICES, own),
                 new Grant(Role.READER, Kind.SERVICES, null), new Grant(Role.APPLICATION, Kind.KEYS, own),
@@ -88,6 +85,13 @@ public record Application(ApplicationName name, List<String> profiles, boolean p
     public boolean hasProfileItem(String item) {
         return Stream.concat(Stream.of(NO_PROFILE), profiles.stream())
                 .anyMatch(profile -> item.equals(name.name() + "-" + profile));
+    }
+
+    /** Returns the applications of all namespaces. */
+    public static Stream<ApplicationName> all(ReadView view) {
+        return view.read(StoredApplication.ALL, Integer.MAX_VALUE).keys().stream()
+                .map(stored -> StoredApplication.of(stored).application()).filter(found -> !found.pipeline)
+                .map(Application::name);
     }
 
     /** Returns the names of a namespace's applications. */

@@ -131,28 +131,6 @@ public final class Applications {
     }
 
     /**
-     * Deletes an application with its tokens and all that it was granted. Its instances and configuration stay.
-     *
-     * @param cleanup deletes what other modules keep for it; runs first, so that a failed call can be repeated
-     * @return store revision of the change
-     */
-    public long delete(Caller caller, ApplicationName name, Runnable cleanup) {
-        caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
-        Application present = StoredApplication.find(Outcome.await(store.linearizableView()), name)
-                .map(StoredApplication::application).orElseThrow(() -> new ApplicationNotFoundException(name));
-        cleanup.run();
-        ReadView view = Outcome.await(store.linearizableView());
-        AuditContext.note("application " + name, "profiles " + present.profiles(), "none");
-        Key key = StoredApplication.key(name);
-        List<Operation> operations = new ArrayList<>(
-                TokenTable.deletionsOf(view, TokenTable.MAX_PER_USER,
-                        token -> name.equals(token.scope().application())));
-        operations.addAll(List.of(new DeleteKeys(key).withoutPrevious(),
-                new DeleteKeys(Grantee.of(name).grants()).withoutPrevious(), StoredGrants.change()));
-        return Outcome.await(store.commit(new Txn(List.of(), operations, List.of()))).revision().value();
-    }
-
-    /**
      * Issues a token for an application.
      *
      * @param description what it is for, 1 to 200 characters without control characters
@@ -183,8 +161,11 @@ public final class Applications {
             throw new InvalidArgumentException("renewableFor", renewable, "0 to 3,660 days (P3660D)");
         }
         ReadView view = Outcome.await(store.linearizableView());
-        requireNoEscalation(caller, view, StoredApplication.find(view, name)
-                .orElseThrow(() -> new ApplicationNotFoundException(name)).application());
+        if (!mayIssue(caller, view, StoredApplication.find(view, name)
+                .orElseThrow(() -> new ApplicationNotFoundException(name)).application())) {
+            throw ForbiddenException
+                    .ofGiving("a token of " + name + " could reach beyond the caller's namespaces; ask a global admin");
+        }
         Instant now = clock.instant();
         TokenScope scope = new TokenScope(name, Collections.emptySortedMap(),
                 renewable.isZero() ? null : now.plus(renewable), null, null);
@@ -196,18 +177,15 @@ public final class Applications {
      * A token has all grants of its account. The admin of another namespace who grants one trusts the admins of the
      * account's namespace, but not those of a pattern.
      */
-    private static void requireNoEscalation(Caller caller, ReadView view, Application application) {
+    static boolean mayIssue(Caller caller, ReadView view, Application application) {
         ApplicationName name = application.name();
-        Map<NamespaceSelector, List<Grant>> granted = StoredGrants.of(view, Grantee.of(name)).stream()
-                .collect(Collectors.toMap(StoredGrants::namespace, StoredGrants::grants));
-        Rights rights = Rights.of(Role.NONE, granted);
+        Rights rights = Rights.of(Role.NONE, StoredGrants.of(view, Grantee.of(name)).stream()
+                .collect(Collectors.toMap(StoredGrants::namespace, StoredGrants::grants)));
         if (application.pipeline() || rights.hasPatterns()) {
-            caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
-        } else if (caller.rights().administerByPattern(name.namespace())
-                && (rights.highest() == Role.ADMIN || !caller.rights().include(rights))) {
-            throw ForbiddenException.ofGiving(
-                    name + " is an admin, or has grants that the caller lacks; ask an admin of its namespace");
+            return caller.may(Role.ADMIN, AccessScope.EVERYWHERE);
         }
+        return !caller.rights().administerByPattern(name.namespace())
+                || (rights.highest() != Role.ADMIN && caller.rights().include(rights));
     }
 
     /**
@@ -241,7 +219,7 @@ public final class Applications {
                         Collectors.toMap(StoredGrants::namespace, StoredGrants::grants, (one, _) -> one, TreeMap::new));
         List<Operation> operations = new ArrayList<>();
         if (!grants.isEmpty() && !Rights.of(Role.NONE, before).equals(Rights.of(Role.NONE, grants))) {
-            if (tokens(view, name).stream().anyMatch(one -> one.expiresAt().isAfter(now))) {
+            if (new ApplicationAccess(view, name).tokens().stream().anyMatch(one -> one.expiresAt().isAfter(now))) {
                 throw new AccessConflictException(
                         "the pipeline " + pipeline + " has tokens with other grants, " + before
                                 + ": ask for none to get the same, change the grants of " + holder
@@ -260,18 +238,6 @@ public final class Applications {
         }
         return TokenTable.add(store, secret, token, List.of(Compare.exists(holder.key()), new Compare(holder.grants(),
                 Compare.Field.MODIFIED, Compare.Relation.LESS, view.revision().value() + 1, null)), operations);
-    }
-
-    /** Returns the tokens of an application. Checks no access. */
-    public static List<Token> tokens(ReadView view, ApplicationName name) {
-        List<Token> found = new ArrayList<>();
-        TokenTable.scan(view, StoredToken.ALL, stored -> {
-            if (name.equals(stored.token().scope().application())) {
-                found.add(stored.token());
-            }
-            return true;
-        });
-        return found;
     }
 
     /**

@@ -248,7 +248,7 @@ public final class Grants {
         scan(view, StoredApplication.all(namespace), limit, found, entry -> {
             Application application = StoredApplication.of(entry).application();
             add(found, Grantee.of(application.name()),
-                    new GrantSet(application.ownGrants()).on(place.kind(), name),
+                    application.pipeline() ? Role.NONE : new GrantSet(application.ownGrants()).on(place.kind(), name),
                     needed, "as every application has for what is its own");
         });
         scan(view, StoredGrants.ALL, limit, found, entry -> {

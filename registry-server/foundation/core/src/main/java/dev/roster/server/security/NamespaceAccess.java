@@ -110,7 +110,7 @@ public final class NamespaceAccess {
     }
 
     /** Tokens that are valid once their operations are committed, by application. */
-    public record NewTokens(SortedMap<String, String> secrets, List<Operation> operations) {
+    public record NewTokens(SortedMap<String, String> secrets, List<Operation> operations, List<String> withheld) {
         @Override
         public String toString() {
             return "tokens of " + secrets.keySet();
@@ -121,8 +121,13 @@ public final class NamespaceAccess {
     public NewTokens newTokens(Caller issuer, String description, SecureRandom random, Instant now) {
         Map<String, Long> present = tokens().stream()
                 .collect(Collectors.groupingBy(Token::callerName, Collectors.counting()));
-        NewTokens all = new NewTokens(new TreeMap<>(), new ArrayList<>());
+        NewTokens all = new NewTokens(new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
         for (Application application : applications()) {
+            if (!Applications.mayIssue(issuer, view, application)) {
+                all.withheld.add(
+                        "a token of " + application.name() + ", whose grants reach beyond those of " + issuer.name());
+                continue;
+            }
             if (present.getOrDefault(application.name().toString(), 0L) >= TokenTable.MAX_PER_USER) {
                 throw new AccessConflictException(
                         application.name() + " has " + TokenTable.MAX_PER_USER + " tokens; revoke some");

@@ -23,12 +23,12 @@ public record Slice<T>(long revision, List<T> items, @Nullable String last) {
     }
 
     /** Returns the view of a list's first page. */
-    static ReadView view(Store store, @Nullable Position from) {
+    public static ReadView view(Store store, @Nullable Position from) {
         return from == null ? store.view() : store.viewAt(new Revision(from.revision()));
     }
 
     /** Returns a page of items in the order of their unique positions. */
-    static <T> Slice<T> of(ReadView view, Stream<T> all, Function<T, String> position, int limit,
+    public static <T> Slice<T> of(ReadView view, Stream<T> all, Function<T, String> position, int limit,
             @Nullable Position from) {
         List<T> found = all.filter(item -> from == null || position.apply(item).compareTo(from.after()) > 0)
                 .sorted(Comparator.comparing(position)).limit(limit + 1L).toList();

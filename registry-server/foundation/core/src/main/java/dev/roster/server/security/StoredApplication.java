@@ -21,6 +21,7 @@ import java.util.Optional;
 record StoredApplication(Application application, Revision created, Revision modified) {
 
     private static final String PREFIX = "security/application/";
+    static final KeyRange ALL = KeyRange.prefix(PREFIX);
     private static final int VERSION = 1;
     /** The same fields, for a pipeline's account. An earlier release would give it an application's rights. */
     private static final int PIPELINE = 2;

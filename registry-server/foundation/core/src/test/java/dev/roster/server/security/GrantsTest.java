@@ -23,6 +23,7 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Txn;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -248,7 +249,9 @@ class GrantsTest {
 
         fixture.users.delete(ADMIN, new UserName("eve"));
         assertThat(fixture.show(issued.secret()).name()).as("it depends on no user").isEqualTo("shop:orders");
-        applications.delete(ADMIN, ORDERS, () -> {});
+        Outcome.await(fixture.store.commit(new Txn(List.of(),
+                new ApplicationAccess(fixture.store.view(), ORDERS).removal(List.of(), "root", Instant.EPOCH),
+                List.of())));
         applications.put(ADMIN, ORDERS, null);
         assertThatExceptionOfType(UnauthenticatedException.class).isThrownBy(() -> fixture.show(issued.secret()));
     }

@@ -98,6 +98,9 @@ class PatternGrantsTest {
         applications.issue(eve, orders, "x", null, false, Duration.ZERO);
         grants.put(ADMIN, STAGING, Grantee.of(orders), READ, null);
 
+        assertThat(new NamespaceAccess(fixture.store.view(), PREVIEW)
+                .newTokens(eve, "copy", new SecureRandom(), Instant.EPOCH)
+                .secrets()).isEmpty();
         assertThat(List.of(issue, () -> grants.put(eve, PREVIEWS, Grantee.of(orders), READ, null),
                 () -> grants.put(eve, PREVIEW, self, ADMINISTER, null),
                 () -> grants.put(eve, STAGING, self, READ, null),

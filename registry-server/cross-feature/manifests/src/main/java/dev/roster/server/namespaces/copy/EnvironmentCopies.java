@@ -54,6 +54,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates an environment as a copy of another. Each step adds only what the target lacks, so repeating a copy completes it.
@@ -116,11 +117,11 @@ public final class EnvironmentCopies {
         Caller copier = new Caller(caller.name(), Role.ADMIN, caller.means(), caller.address(), caller.token(),
                 SecretsRight.EVERYWHERE);
         return AuditContext.asStep(copier, WritePriority.ORDINARY,
-                () -> fill(copier, from, target, extras, Boolean.TRUE.equals(request.tokens())));
+                () -> fill(copier, from, target, extras, Boolean.TRUE.equals(request.tokens()) ? caller : null));
     }
 
     private Copied fill(Caller copier, NamespaceName from, Environments.Saved target, Set<Extra> extras,
-            boolean withTokens) {
+            @Nullable Caller issuer) {
         NamespaceName to = target.environment().name();
         ReadView view = Outcome.await(store.linearizableView());
         NamespaceAccess access = new NamespaceAccess(view, from);
@@ -152,13 +153,15 @@ public final class EnvironmentCopies {
                                 .when(List.of(Compare.absent(Key.of(prefix + to))),
                                         new PutKey(Key.of(prefix + to), stored.value()))))
                         .toList());
-        NamespaceAccess.NewTokens tokens = withTokens
-                ? new NamespaceAccess(Outcome.await(store.linearizableView()), to).newTokens(copier, "copy of " + from,
+        NamespaceAccess.NewTokens tokens = issuer != null
+                ? new NamespaceAccess(Outcome.await(store.linearizableView()), to).newTokens(issuer, "copy of " + from,
                         random, clock.instant())
-                : new NamespaceAccess.NewTokens(new TreeMap<>(), List.of());
+                : new NamespaceAccess.NewTokens(new TreeMap<>(), List.of(), List.of());
         commit(to, tokens.operations());
         return new Copied(target, (int) items,
-                Stream.concat(secrets.leftOut().stream(), access.grantsElsewhere().stream()).toList(), tokens);
+                Stream.of(secrets.leftOut(), access.grantsElsewhere(), tokens.withheld()).flatMap(List::stream)
+                        .toList(),
+                tokens);
     }
 
     private void copyServices(Caller copier, ReadView view, NamespaceName from, NamespaceName to) {

@@ -1,13 +1,14 @@
 package dev.roster.server.api.security;
 
 import dev.roster.api.Page;
+import dev.roster.api.deletion.Deletion;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.ApplicationTokenRequest;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.check.MetadataSupply;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.retirement.Retirements;
 import dev.roster.server.security.ApplicationName;
 import dev.roster.server.security.Applications;
 import dev.roster.server.security.AuditContext;
@@ -17,19 +18,24 @@ import dev.roster.server.security.Slice;
 import dev.roster.server.security.Tokens.Issued;
 import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Confirmable;
 import dev.roster.server.web.PageQuery;
+import dev.roster.server.web.QueryFlag;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -39,12 +45,12 @@ final class ApplicationController {
     private static final String ALL = "/api/v1/namespaces/{namespace}/applications";
 
     private final Applications applications;
-    private final MetadataSupply metadata;
+    private final Retirements retirements;
     private final ReadFence fence;
 
-    ApplicationController(Applications applications, MetadataSupply metadata, ReadFence fence) {
+    ApplicationController(Applications applications, Retirements retirements, ReadFence fence) {
         this.applications = applications;
-        this.metadata = metadata;
+        this.retirements = retirements;
         this.fence = fence;
     }
 
@@ -73,12 +79,19 @@ final class ApplicationController {
 
     @DeleteMapping(ALL + "/{application}")
     @RequiresRole(Role.ADMIN)
+    @Confirmable
     @Audited("application.delete")
-    @ResponseStatus(HttpStatus.NO_CONTENT)
-    void delete(Caller caller, @PathVariable String namespace, @PathVariable String application,
-            HttpServletResponse response) {
+    ResponseEntity<Deletion> delete(Caller caller, @PathVariable String namespace, @PathVariable String application,
+            @RequestParam(required = false) @Nullable String preview, HttpServletResponse response) {
         ApplicationName name = name(namespace, application);
-        RevisionHeader.set(response, applications.delete(caller, name, () -> metadata.remove(caller, name)));
+        if (QueryFlag.read("preview", preview)) {
+            AuditContext.rename("application.preview-delete");
+            Deletion deletion = retirements.describeAccount(caller, name);
+            RevisionHeader.set(response, fence.await(false, 0));
+            return ResponseEntity.ok(deletion);
+        }
+        RevisionHeader.set(response, retirements.deleteAccount(caller, name));
+        return ResponseEntity.noContent().build();
     }
 
     @PostMapping(ALL + "/{application}/tokens")

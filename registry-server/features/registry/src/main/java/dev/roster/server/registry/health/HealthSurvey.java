@@ -107,8 +107,8 @@ public final class HealthSurvey {
             List<String> readable = callers.stream()
                     .filter(one -> caller.may(Role.READER, new ServiceKey(namespace, one).place())).sorted()
                     .limit(MAX_CALLERS).map(ServiceName::value).toList();
-            ServiceHealth health = Objects.requireNonNullElseGet(all.get(name), () -> HealthEvaluator
-                    .judge(new RegisteredService(new ServiceKey(namespace, name), 0, null, List.of()), false));
+            ServiceHealth health = Objects.requireNonNullElseGet(all.get(name),
+                    () -> unregistered(new ServiceKey(namespace, name)));
             if (health.instances() == 0 && !readable.isEmpty()) {
                 all.put(name, health.calledBy(readable));
             }
@@ -116,6 +116,11 @@ public final class HealthSurvey {
         return byName
                 ? List.copyOf(all.values())
                 : all.values().stream().sorted(Comparator.comparing(Survey.ALL::position)).toList();
+    }
+
+    /** Returns the health of a service that has never had an instance or a definition. */
+    public static ServiceHealth unregistered(ServiceKey service) {
+        return HealthEvaluator.judge(new RegisteredService(service, 0, null, List.of()), false);
     }
 
     /** Returns all services by name. Does no access check. */

@@ -1,6 +1,7 @@
 package dev.roster.server.config.git;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.git.Layout.Slot;
 import dev.roster.server.config.transfer.RepositoryFiles;
@@ -37,6 +38,12 @@ public final class GitFiles implements RepositoryFiles {
                 return new FileItem(slot.item(), slot.format(), slot.isDocument(), published.contains(path));
             }));
         });
+    }
+
+    /** Returns the files of an item in the applied commit; none unless its namespace follows Git. */
+    public static List<String> files(ReadView view, ItemKey item) {
+        return TrackedFile.all(view, item.namespace()).entrySet().stream()
+                .filter(file -> file.getValue().item().equals(item.name())).map(Map.Entry::getKey).toList();
     }
 
     @Override

@@ -1,0 +1,101 @@
+package dev.roster.server.security;
+
+import dev.roster.server.argument.NamespaceSelector;
+import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.ReadView;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The access that belongs to one application, for deleting it as a whole. Checks no access itself. */
+public record ApplicationAccess(ReadView view, ApplicationName name) {
+
+    /** One grant of a holder. */
+    public record Held(Grantee holder, NamespaceSelector namespace, Grant grant) {
+        /** Parses the output of {@link #toString}. */
+        public static Held parse(String text) {
+            String[] parts = text.split(" ", 3);
+            return new Held(Grantee.parse(parts[0]), NamespaceSelector.parse(parts[1]), Grant.parse(parts[2]));
+        }
+
+        @Override
+        public String toString() {
+            return holder + " " + namespace + " " + grant;
+        }
+    }
+
+    /** Returns its account, also that of a pipeline. */
+    public Optional<Application> account() {
+        return StoredApplication.find(view, name).map(StoredApplication::application);
+    }
+
+    public List<Token> tokens() {
+        List<Token> found = new ArrayList<>();
+        TokenTable.scan(view, StoredToken.ALL, stored -> {
+            if (name.equals(stored.token().scope().application())) {
+                found.add(stored.token());
+            }
+            return true;
+        });
+        return found;
+    }
+
+    /** Returns what its account was granted, in all namespaces. */
+    public List<Held> ownGrants() {
+        return held(StoredGrants.of(view, Grantee.of(name)).stream()).toList();
+    }
+
+    /** Returns the grants of others that name it, its service or one of these items. A prefix may cover more, and is left out. */
+    public List<Held> grantsOnIt(Set<String> items) {
+        return held(view.read(StoredGrants.ALL, Integer.MAX_VALUE).keys().stream()
+                .filter(entry -> entry.key().utf8().endsWith("/" + name.namespace())).map(StoredGrants::of)
+                .filter(stored -> !stored.holder().equals(Grantee.of(name)))).filter(held -> {
+                    Kind kind = held.grant.kind();
+                    String target = held.grant.name();
+                    return target != null && (kind == Kind.SERVICES || kind == Kind.ITEMS)
+                            && (target.equals(name.name())
+                                    || (kind == Kind.ITEMS && held.grant.duty() == null && items.contains(target)));
+                }).toList();
+    }
+
+    private static Stream<Held> held(Stream<StoredGrants> all) {
+        return all.flatMap(
+                stored -> stored.grants().stream().map(grant -> new Held(stored.holder(), stored.namespace(), grant)));
+    }
+
+    /** Returns the conditions that no account or grant has changed since the view. */
+    public List<Compare> unchanged() {
+        return List.of(Compare.unchanged(view, StoredGrants.changes().from()));
+    }
+
+    /**
+     * Returns the operations that delete its account with its grants and tokens, and some grants of others. A token is
+     * invalid without its account, so any beyond the size of a transaction can wait for their expiry.
+     */
+    public List<Operation> removal(List<Held> ofOthers, String by, Instant now) {
+        List<Operation> operations = new ArrayList<>(
+                List.of(new DeleteKeys(StoredApplication.key(name)).withoutPrevious(),
+                        new DeleteKeys(Grantee.of(name).grants()).withoutPrevious(), StoredGrants.change()));
+        ofOthers.stream()
+                .collect(Collectors.groupingBy(Held::holder, Collectors.mapping(Held::grant, Collectors.toSet())))
+                .forEach((holder, gone) -> {
+                    Key key = StoredGrants.key(holder, name.namespace());
+                    List<Grant> rest = StoredGrants.of(view.find(key).orElseThrow()).grants().stream()
+                            .filter(grant -> !gone.contains(grant)).toList();
+                    operations.add(rest.isEmpty()
+                            ? new DeleteKeys(key).withoutPrevious()
+                            : new StoredGrants(holder, name.namespace(), rest, by, now, 0).put());
+                });
+        tokens().stream().limit(TokenTable.MAX_PER_USER).forEach(
+                token -> operations.add(new DeleteKeys(StoredToken.withId(token.id())).withoutPrevious()));
+        return operations;
+    }
+}
