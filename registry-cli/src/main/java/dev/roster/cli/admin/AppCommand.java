@@ -154,7 +154,6 @@ public final class AppCommand implements Callable<String>, CommandGroup {
                 : "";
     }
 
-    /** Creates the file with owner-only permissions from the start. */
     /** Saves a token in a new file that only its owner can read. */
     public static void write(Path file, String secret) throws IOException, Refused {
         try {

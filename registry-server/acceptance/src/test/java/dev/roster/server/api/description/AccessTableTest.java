@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.server.ServerTest;
 import dev.roster.server.fixture.RawConnection;
 import dev.roster.server.fixture.RawConnection.Answer;
-import dev.roster.server.store.Store;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -90,9 +88,6 @@ class AccessTableTest extends ServerTest {
 
     private final Description description = Description.read();
     private final JsonMapper json = new JsonMapper();
-
-    @Autowired
-    private Store store;
 
     @Test
     void answersEveryCallerAsTheTableSays() throws IOException {

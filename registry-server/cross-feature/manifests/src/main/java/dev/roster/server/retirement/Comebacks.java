@@ -55,7 +55,11 @@ public final class Comebacks {
         this.clock = clock;
     }
 
-    /** @param only null for every environment that the caller administers */
+    /**
+     * Brings an application back.
+     *
+     * @param only null for every environment that the caller administers
+     */
     public UndeletedApplication undelete(Caller caller, String application, @Nullable NamespaceName only) {
         if (only != null) {
             caller.require(Role.ADMIN, AccessScope.of(only));

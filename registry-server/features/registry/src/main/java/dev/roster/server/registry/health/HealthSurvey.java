@@ -118,9 +118,11 @@ public final class HealthSurvey {
                 : all.values().stream().sorted(Comparator.comparing(Survey.ALL::position)).toList();
     }
 
-    /** Returns the health of a service that has never had an instance or a definition. */
+    /** Returns the health of a service that has never had an instance or a definition, which is no concern. */
     public static ServiceHealth unregistered(ServiceKey service) {
-        return HealthEvaluator.judge(new RegisteredService(service, 0, null, List.of()), false);
+        ServiceHealth empty = HealthEvaluator.judge(new RegisteredService(service, 0, null, List.of()), false);
+        return new ServiceHealth(service, null, 0, 0, empty.versions(), empty.zones(), null, null, empty.words(),
+                empty.addresses(), null);
     }
 
     /** Returns all services by name. Does no access check. */
