@@ -1,6 +1,7 @@
 package dev.roster.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.security.User;
 import dev.roster.server.fixture.git.GitHost;
@@ -128,12 +129,13 @@ class RetriedCommandsTest extends CommandTest {
             host.commit(Map.of("orders.yml", "a: 1"));
             admin().ok("PUT", "/git", "{'url': '" + host.httpUrl() + "', 'pollInterval': 'P1D'}");
             try {
-                admin().ok("POST", "/git/fetch", "");
+                await().atMost(PATIENCE).until(() -> admin().read("/git").has("commit"));
                 roster(1, "config set orders a=2");
                 admin().call("DELETE", "/git", "");
                 admin().ok("PUT", "/git",
                         "{'url': '" + host.httpUrl() + "', 'pollInterval': 'P1D', 'edits': 'commit'}");
-                admin().ok("POST", "/git/fetch", "");
+                // A fetch of the test's own would leave the poller's pending, which might then meet the next commit.
+                await().atMost(PATIENCE).until(() -> admin().read("/git").has("commit"));
                 // Roster rejects this commit, so that it stays newer than the item.
                 host.commit(Map.of("orders.yml", "a: ["));
 
