@@ -9,6 +9,7 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.transfer.ConfigImports;
 import dev.roster.server.deletion.Deletions;
 import dev.roster.server.environment.DeletedEnvironments;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.feed.Namespaces;
 import dev.roster.server.job.Job;
 import dev.roster.server.namespaces.EnvironmentDeletions;
@@ -20,6 +21,7 @@ import dev.roster.server.store.Store;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -63,8 +65,8 @@ class EnvironmentConfiguration {
 
     @Bean
     EnvironmentUpkeep environmentUpkeep(Store store, EnvironmentDeletions deletions, DeletedEnvironments deleted,
-            InstantSource clock) {
-        return new EnvironmentUpkeep(store, deletions, deleted, clock);
+            List<NamespaceMemory> memories, InstantSource clock) {
+        return new EnvironmentUpkeep(store, deletions, deleted, memories, clock);
     }
 
     @Bean
@@ -74,7 +76,7 @@ class EnvironmentConfiguration {
     }
 
     @Bean
-    Job environmentReservationsJob(EnvironmentUpkeep upkeep) {
-        return Job.every("environment-reservations", Duration.ofMillis(500), upkeep::extendReservations);
+    Job environmentDeletionsJob(EnvironmentUpkeep upkeep) {
+        return Job.every("environment-deletions", Duration.ofMillis(500), upkeep::follow);
     }
 }

@@ -20,6 +20,7 @@ import dev.roster.server.config.reference.NewerValues;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.environment.Content;
 import dev.roster.server.environment.Environment;
 import dev.roster.server.registry.LiveInstances;
 import dev.roster.server.rollout.canary.Canaries;
@@ -96,7 +97,7 @@ public final class RestoreRules implements Restoration.Rules {
         ReadView backup = next.view();
         next.forEach(next.present(), Environment.ALL, stored -> {
             Environment present = Environment.read(stored);
-            return present.deleted() == null || present.isRestorable() || backup.find(stored.key()).isEmpty()
+            return present.deleted() == null || present.isRestorable() || !Content.exists(backup, present.name())
                     ? List.of(present.put())
                     : List.of();
         });

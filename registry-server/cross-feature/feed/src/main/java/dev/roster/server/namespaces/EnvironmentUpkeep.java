@@ -5,6 +5,7 @@ import dev.roster.server.environment.Content;
 import dev.roster.server.environment.DeletedEnvironments;
 import dev.roster.server.environment.Environment;
 import dev.roster.server.environment.Environment.Deleted;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** What happens to environments as time passes. Each method is for one thread. */
 public final class EnvironmentUpkeep {
@@ -32,10 +34,13 @@ public final class EnvironmentUpkeep {
     private final EnvironmentDeletions deletions;
     private final DeletedEnvironments deleted;
     private final InstantSource clock;
+    private final List<NamespaceMemory> memories;
+    private Map<NamespaceName, List<?>> lives = Map.of();
     private Instant nextSearch = Instant.MIN;
 
     public EnvironmentUpkeep(Store store, EnvironmentDeletions deletions, DeletedEnvironments deleted,
-            InstantSource clock) {
+            List<NamespaceMemory> memories, InstantSource clock) {
+        this.memories = List.copyOf(memories);
         this.store = store;
         this.deletions = deletions;
         this.deleted = deleted;
@@ -99,8 +104,21 @@ public final class EnvironmentUpkeep {
         return true;
     }
 
-    /** Keeps the records of deleted environments that clients still ask for, so that none registers there. For every member. */
-    public void extendReservations() {
+    /** Follows the deletions on any member. */
+    public void follow() {
+        Map<NamespaceName, List<?>> before = lives;
+        lives = Environment.all(store.view()).stream().collect(Collectors.toMap(Environment::name,
+                one -> List.of(one.createdAt(), one.deleted() != null, one.isRestorable())));
+        before.forEach((name, life) -> {
+            if (!life.equals(lives.get(name))) {
+                memories.forEach(memory -> memory.forget(name));
+            }
+        });
+        extendReservations();
+    }
+
+    /** Keeps the records of deleted environments that clients still ask for, so that none registers there. */
+    private void extendReservations() {
         Instant now = clock.instant();
         Duration reservation = deletions.reservation();
         for (NamespaceName name : deleted.takeAsked()) {

@@ -2,6 +2,7 @@ package dev.roster.server.web;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.web.Shortcut.QuickRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,10 @@ public final class KnownRequests<M> {
     public @Nullable Known<M> find(QuickRequest request) {
         Known<M> meant = known.getIfPresent(request.words());
         return meant != null && isUsual(request) ? meant : null;
+    }
+
+    public void forget(NamespaceName namespace) {
+        known.asMap().values().removeIf(one -> namespace.value().equals(one.namespace()));
     }
 
     private static boolean isUsual(QuickRequest request) {

@@ -1,5 +1,7 @@
 package dev.roster.server.security;
 
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.security.RightsResolver.Held;
@@ -12,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves a token, user or external identity to a caller and its rights. Thread-safe and non-blocking. */
-public final class CallerResolver {
+public final class CallerResolver implements NamespaceMemory {
     private final InstantSource clock;
     private final UsedTokens used;
     private final RightsResolver resolver;
@@ -136,5 +138,11 @@ public final class CallerResolver {
                 : held.secrets();
         return new Caller(user, resolver.within(held.rights(), token), Caller.Means.TOKEN,
                 address, token.id(), token.secrets().within(gives), 0);
+    }
+
+    @Override
+    public void forget(NamespaceName namespace) {
+        tokens.clear();
+        applications.clear();
     }
 }

@@ -39,4 +39,10 @@ final class DecodedRecords<T> {
         }
         return value;
     }
+
+    void clear() {
+        for (int slot = 0; slot < SLOTS; slot++) {
+            slots.set(slot, null);
+        }
+    }
 }

@@ -78,6 +78,7 @@ public final class NamespaceAccess {
             without(group.secrets()).ifPresent(rest -> operations.add(ifUnchanged(entry, StoredGroup
                     .put(new Group(group.name(), group.role(), rest, group.members(), group.createdAt(), 0)))));
         });
+        operations.addAll(TokenUses.removal(view, namespace));
         operations.add(new DeleteKeys(StoredApplication.all(namespace)).withoutPrevious());
         operations.add(new DeleteKeys(NamespaceQuota.key(namespace)).withoutPrevious());
         operations.add(change());

@@ -27,6 +27,7 @@ final class RightsResolver {
 
     private final Store store;
     private final Map<Question, Known> known = new ConcurrentHashMap<>();
+    private volatile Revision lastChange = new Revision(0);
 
     /** The cache key: a grantee, or the groups of an external user. */
     private record Question(Object who, Role everywhere) {}
@@ -106,8 +107,9 @@ final class RightsResolver {
         Known present = known.get(question);
         if (present == null || !present.changed.equals(changed.get())) {
             present = new Known(changed.get(), held.get());
-            if (known.size() >= MAX_KEPT) {
-                // This many callers between two changes are rare; the cache simply refills.
+            if (known.size() >= MAX_KEPT || changed.get().isAfter(lastChange)) {
+                // All entries are outdated, or there are unusually many callers; the cache simply refills.
+                lastChange = changed.get();
                 known.clear();
             }
             known.put(question, present);

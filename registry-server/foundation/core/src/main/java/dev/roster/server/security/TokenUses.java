@@ -1,7 +1,7 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.store.DataVersion;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@link #note} is thread-safe; call {@link #store} from one thread.
  */
-public final class TokenUses {
+public final class TokenUses implements NamespaceMemory {
 
     /** The resolution of the stored last-use time. */
     static final Duration STEP = Duration.ofHours(1);
@@ -89,6 +89,11 @@ public final class TokenUses {
             Use later = last.isBefore(other.last) ? other : this;
             return new Use(later.last, later.address, role.includes(other.role) ? role : other.role,
                     everywhere || other.everywhere || tooMany, tooMany ? Collections.emptySortedSet() : all);
+        }
+
+        Use without(NamespaceName namespace) {
+            SortedSet<NamespaceName> rest = new TreeSet<>(namespaces);
+            return rest.remove(namespace) ? new Use(last, address, role, everywhere, rest) : this;
         }
 
         /** Returns whether another record covers this one, ignoring a slightly later time. */
@@ -148,11 +153,24 @@ public final class TokenUses {
         }
     }
 
+    @Override
+    public void forget(NamespaceName namespace) {
+        seen.replaceAll((_, use) -> use.without(namespace));
+    }
+
     /** Returns what a token was used for, empty if that is not known (yet). */
     public Optional<Use> find(TokenId token) {
         Optional<Use> stored = find(store.view(), token);
         Use here = seen.get(token);
         return here == null ? stored : Optional.of(stored.map(here::and).orElse(here));
+    }
+
+    /** Returns the operations that take a namespace out of the stored records. */
+    static List<Operation> removal(ReadView view, NamespaceName namespace) {
+        return view.read(ALL, Integer.MAX_VALUE).keys().stream().map(entry -> token(entry.key()))
+                .flatMap(token -> find(view, token).filter(use -> use.namespaces.contains(namespace))
+                        .map(use -> put(token, use.without(namespace))).stream())
+                .toList();
     }
 
     private static Optional<Use> find(ReadView view, TokenId token) {

@@ -4,6 +4,7 @@ import dev.roster.api.overview.RequestCharts;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.platform.FairLimit;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * The last 24 hours of every service's requests, in the memory of every member. Members send each other what is reported to
  * them, and one that starts copies the past from the others. Thread-safe.
  */
-public final class RequestHistory {
+public final class RequestHistory implements NamespaceMemory {
     /** Limit (Canaries): Memory of a member for 24 hours of requests; enough for 10,000 services of two instances. */
     private static final int MAX_BYTES = 72 * 1024 * 1024;
 
@@ -147,6 +148,18 @@ public final class RequestHistory {
         if (clock.instant().isBefore(copyUntil) && copy()) {
             copyUntil = Instant.MIN;
         }
+    }
+
+    @Override
+    public synchronized void forget(NamespaceName namespace) {
+        services.entrySet().removeIf(one -> {
+            boolean gone = one.getKey().namespace().equals(namespace);
+            if (gone) {
+                memory.give(namespace, one.getValue().memoryBytes());
+            }
+            return gone;
+        });
+        failing.removeIf(key -> key.namespace().equals(namespace));
     }
 
     private synchronized void expire() {

@@ -3,10 +3,12 @@ package dev.roster.server.api.config;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.roster.server.api.wire.ConfigRecords;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.SharedRelease;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.KnownRequests;
@@ -33,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
  * once per version. Documents with secrets and items in a gray release vary by caller, and are left to the handler.
  */
 @Component
-final class DocumentShortcut implements Shortcut {
+final class DocumentShortcut implements Shortcut, NamespaceMemory {
 
     /** Cache size in bytes: sixty of the largest documents. Beyond that, rarely used responses are evicted. */
     private static final long MAX_BYTES = 64L * 1024 * 1024;
@@ -140,5 +142,11 @@ final class DocumentShortcut implements Shortcut {
         encoded.increment();
         return new Prepared(shown.since(), VersionTag.of(release.entry().version()),
                 json.writeValueAsBytes(ConfigRecords.item(release)));
+    }
+
+    @Override
+    public void forget(NamespaceName namespace) {
+        known.forget(namespace);
+        answers.asMap().keySet().removeIf(item -> item.namespace().equals(namespace));
     }
 }

@@ -1,6 +1,8 @@
 package dev.roster.server.api.registry;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ExpiryNotice;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.KnownRequests;
@@ -22,7 +24,7 @@ import org.springframework.stereotype.Component;
  * request the first time, and serves everything else.
  */
 @Component
-final class LookupShortcut implements Shortcut {
+final class LookupShortcut implements Shortcut, NamespaceMemory {
 
     private static final Header GZIP = new Header(HttpHeaders.CONTENT_ENCODING, "gzip");
 
@@ -77,5 +79,10 @@ final class LookupShortcut implements Shortcut {
                         answer.gzip())
                 : new QuickAnswer(pattern, HttpServletResponse.SC_OK, List.of(revision, Header.VARY, tag, Header.JSON),
                         answer.json());
+    }
+
+    @Override
+    public void forget(NamespaceName namespace) {
+        known.forget(namespace);
     }
 }

@@ -2,6 +2,8 @@ package dev.roster.server.api.registry;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.security.Caller;
 import io.micrometer.core.instrument.Counter;
@@ -20,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * concurrent requests; later requests share the bytes, at the cost of checking for changes since. Thread-safe.
  */
 @Component
-final class PreparedResponses {
+final class PreparedResponses implements NamespaceMemory {
 
     /**
      * Cache size: the responses for as many instances as the heap suits. Rarely used ones are evicted,
@@ -125,5 +127,10 @@ final class PreparedResponses {
 
     private static boolean isYoung(PreparedResponse answer, long revision) {
         return revision - answer.madeAt() <= MAX_AGE;
+    }
+
+    @Override
+    public void forget(NamespaceName namespace) {
+        answers.asMap().keySet().removeIf(query -> query.service().namespace().equals(namespace));
     }
 }

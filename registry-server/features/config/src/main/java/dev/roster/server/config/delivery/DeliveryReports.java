@@ -12,6 +12,7 @@ import dev.roster.server.config.delivery.ClientReport.BindingError;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.reference.ReferenceStatuses;
 import dev.roster.server.config.reference.Rotation;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.platform.FairLimit;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
@@ -59,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A report replaces the previous one of the same application and client in the namespace. It expires after {@link #LIFETIME}, so clients
  * must repeat it, and those that have stopped are forgotten.
  */
-public final class DeliveryReports {
+public final class DeliveryReports implements NamespaceMemory {
 
     /** How long a report is valid. */
     public static final Duration LIFETIME = Duration.ofMinutes(3);
@@ -455,6 +456,15 @@ public final class DeliveryReports {
             }
             forget(kept);
             all.remove();
+        }
+    }
+
+    @Override
+    public void forget(NamespaceName namespace) {
+        synchronized (reports) {
+            List.copyOf(byNamespace.getOrDefault(namespace, Map.of()).keySet())
+                    .forEach(one -> forget(reports.remove(one)));
+            changed.removeIf(item -> item.namespace().equals(namespace));
         }
     }
 

@@ -23,6 +23,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.secret.PlainPasswords;
 import dev.roster.server.config.secret.ReferenceRules;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -37,7 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the {@link PlainPasswords} of current versions, and encrypts them in new versions. Thread-safe. */
-public final class PublishedPasswords {
+public final class PublishedPasswords implements NamespaceMemory {
     private static final int MAX_NAMES = 20;
     private static final int MAX_NAME_CHARACTERS = 200;
     /** One call reads no more than this. The next one goes further, since what was read is cached. */
@@ -159,5 +160,10 @@ public final class PublishedPasswords {
 
     private static boolean followsGit(ReadView view, NamespaceName namespace) {
         return view.find(GitMark.of(namespace)).isPresent();
+    }
+
+    @Override
+    public void forget(NamespaceName namespace) {
+        cache.keySet().removeIf(item -> item.namespace().equals(namespace));
     }
 }

@@ -1,6 +1,7 @@
 package dev.roster.server.registry.health;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.registry.KnownServices;
 import dev.roster.server.registry.RegisteredService;
 import dev.roster.server.registry.RegistryKeys;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Results are cached, and a service is re-evaluated only when it changes. A query after a change reads the keys of
  * the neighbouring services but decodes few values. A member evaluates for one caller at a time.
  */
-public final class HealthSurvey {
+public final class HealthSurvey implements NamespaceMemory {
 
     /** Maximum number of cached namespaces. The results take less memory than the services themselves. */
     private static final int MAX_NAMESPACES = 10_000;
@@ -207,6 +208,11 @@ public final class HealthSurvey {
 
     /** The result of a service that has unhealthy records, with what it was computed from. */
     private record Amended(@Nullable Judged without, List<Revision> records, ServiceHealth health) {}
+
+    @Override
+    public synchronized void forget(NamespaceName namespace) {
+        surveys.remove(namespace);
+    }
 
     private synchronized Survey survey(NamespaceName namespace) {
         ReadView view = store.view();

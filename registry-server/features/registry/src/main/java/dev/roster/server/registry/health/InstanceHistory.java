@@ -1,6 +1,7 @@
 package dev.roster.server.registry.health;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.registry.InstanceRecord;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryKeys;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * and before each query, since a watch would wake a thread on every member for each registration. A change gets the time at
  * which it was read. Thread-safe.
  */
-public final class InstanceHistory implements AutoCloseable {
+public final class InstanceHistory implements AutoCloseable, NamespaceMemory {
     /**
      * Limit (Service discovery): Changes in a service's timeline.
      *
@@ -149,6 +150,13 @@ public final class InstanceHistory implements AutoCloseable {
             cursor = null;
         }
         followedSince = null;
+    }
+
+    @Override
+    public synchronized void forget(NamespaceName namespace) {
+        catchUp();
+        Timelines gone = namespaces.remove(namespace);
+        size -= gone == null ? 0 : gone.size;
     }
 
     private SequencedMap<ServiceKey, Remembered> services(NamespaceName namespace) {
