@@ -92,7 +92,6 @@ public final class RegistryView {
         return findDefinition(key).map(defined -> defined.definition().flapping()).orElse(FlapRules.DEFAULT);
     }
 
-    /** Returns a service with all its instances; one that does not exist is empty, not absent. */
     /** Returns the definitions of a namespace's services. */
     public List<DefinedService> definitions(NamespaceName namespace) {
         return view.read(RegistryKeys.all(namespace), Integer.MAX_VALUE).keys().stream().map(KeyValue::key)
@@ -100,6 +99,7 @@ public final class RegistryView {
                 .toList();
     }
 
+    /** Returns a service with all its instances; one that does not exist is empty, not absent. */
     public RegisteredService service(ServiceKey key) {
         RegisteredService service = service(key, revision(),
                 view.read(RegistryKeys.all(key), Integer.MAX_VALUE).keys());

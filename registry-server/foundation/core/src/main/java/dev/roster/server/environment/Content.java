@@ -7,7 +7,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -56,8 +56,8 @@ public final class Content {
     }
 
     /** Returns the namespaces that have content. It reads about one key per kind and namespace, and all grants. */
-    public static SortedSet<NamespaceName> namespaces(ReadView view) {
-        SortedSet<NamespaceName> found = new TreeSet<>();
+    public static Set<NamespaceName> namespaces(ReadView view) {
+        Set<NamespaceName> found = new TreeSet<>();
         view.scan(KeyRange.prefix(GRANTS), grant -> {
             namespaceOf(grant.key()).ifPresent(found::add);
             return true;
