@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.microsoft.playwright.Page;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
+import dev.roster.api.environment.EnvironmentSettings;
 import dev.roster.api.flags.FeatureFlag;
 import dev.roster.api.flags.FeatureFlags;
 import dev.roster.api.flags.FlagStateRequest;
@@ -165,6 +166,7 @@ class FeatureFlagsIT {
         try (Chromium chromium = new Chromium(); ConsoleBrowser console = chromium.window(server.address(), true)) {
             console.signIn("admin", server.adminPassword());
             Page page = console.page();
+            server.client().api().tell(ApiCall.put("/environments/empty").body(EnvironmentSettings.NONE));
             for (String path : List.of("empty/flags", "default/flags", "default/flags/flagged/theme",
                     "default/flags/flagged/fixed")) {
                 console.open("/console/ns/" + path);

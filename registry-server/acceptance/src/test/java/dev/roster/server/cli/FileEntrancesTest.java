@@ -473,6 +473,7 @@ class FileEntrancesTest extends CommandTest {
 
     /** Imports what can be imported, and returns the preview. */
     private String upload(Browser browser, String in, Map<String, byte[]> files) {
+        send(json(asAdmin("/api/v1/environments/" + in), "PUT", "{}"));
         Element form = browser.open("/console/ns/" + in + "/imports").expectFirst("form[enctype]");
         Document preview = submit(browser, form, Map.of(), files);
         for (Element button : preview.select("button[name=do][value=publish]")) {

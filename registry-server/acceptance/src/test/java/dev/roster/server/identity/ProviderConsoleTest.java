@@ -65,6 +65,7 @@ class ProviderConsoleTest {
                 "--roster.security.ldap.reader-password=" + TestDirectory.PASSWORD);
         assertThat(server.put("/api/v1/groups/platform", server.admin(), "{\"role\":\"editor\"}").statusCode())
                 .isBetween(200, 201);
+        put("/environments/shop", "{}");
     }
 
     private static int freePort() throws IOException {
@@ -343,6 +344,7 @@ class ProviderConsoleTest {
         Browser lead = signedIn("lead");
         assertThat(lead.open("/console/onboarding?name=till&environments=store").select("[type=password]")).isEmpty();
         lead.press(lead.button("Create application"), Map.of("team", "tills"));
+        lead.press(lead.button("Create application"), Map.of("create", "store"));
         assertThat(server.get("/api/v1/namespaces/store/grants/group:tills", server.admin()).body())
                 .contains("\"till\"");
         assertThat(server.get("/api/v1/tokens", server.admin()).body()).contains("store:till");
