@@ -89,7 +89,7 @@ final class CheckoutCheck {
         all.sort(Comparator.comparing(Diagnostic::file));
         if (failure != null) {
             all.add(Diagnostic.of(api.namespace(), failure.faults().isEmpty() ? Severity.ERROR : Severity.NOTE,
-                    "The sync would report: " + failure.reason() + "."));
+                    "After a push, the sync would report \"" + failure.reason() + "\"."));
         }
         Result result = Diagnostic.summary(all, verdict.items().size(),
                 verdict.documents().size() + verdict.deleted().size(), strict);

@@ -1,5 +1,6 @@
 package dev.roster.cli.git;
 
+import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.GitFailure;
 import dev.roster.api.config.GitOutcome;
 import dev.roster.api.config.GitStatus;
@@ -13,6 +14,7 @@ import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.Waiting;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,7 +83,10 @@ final class GitWaitCommand extends ApiCommand {
         Result instances = Waiting.observe(api, new Published(outcome.versions().stream()
                 .map(one -> Published.Version.of(one.item(), one.version(), one.action())).toList(), null), minClients);
         return Result.of(new Report(id, outcome, instances.data()),
-                "Commit " + id + " is published in " + api.namespace() + ".\n" + instances.text())
+                "Commit " + id + " is published in " + api.namespace() + ".\n" + outcome.versions().stream()
+                        .filter(one -> one.action() == ConfigVersion.Action.DELETED)
+                        .map(one -> one.item() + ": deleted\n")
+                        .collect(Collectors.joining()) + instances.text())
                 .with(instances.code());
     }
 }

@@ -2,6 +2,7 @@ package dev.roster.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.server.fixture.git.GitHost;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +32,7 @@ class GitWaitTest extends GitCommandTest {
         assertThat(roster(0, wait)).contains("orders version 2: applied by 1 client");
         assertThat(roster(0, "git status")).contains(host.head());
         assertThat(roster(0, push("other/orders.yml", "a: 3"))).contains("changes nothing in " + namespace);
+        assertThat(roster(0, push("live/stock.yml", GitHost.DELETED))).contains("stock: deleted");
     }
 
     @Test
