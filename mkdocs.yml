@@ -34,6 +34,7 @@ nav:
       - Home: README.md
       - Overview: start/overview.md
       - start/quickstart.md
+      - start/team.md
       - start/concepts.md
       - start/gradle.md
       - start/packages.md
