@@ -1,5 +1,6 @@
 package dev.roster.server.config.delivery;
 
+import dev.roster.api.deletion.Deletion;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.BadVersions;
 import dev.roster.server.config.ConfigView;
@@ -100,6 +101,7 @@ public final class DeliveryReports implements NamespaceMemory {
     private final String self;
     private final ClientHealth health;
     private final InstantSource clock;
+    private final ReportGap gap;
     private final int maxReports;
     private final Counter received;
     private final Counter refused;
@@ -143,6 +145,7 @@ public final class DeliveryReports implements NamespaceMemory {
         this.self = self;
         this.health = health;
         this.clock = clock;
+ this.gap = new ReportGap(store, clock, clock.instant());
         this.received = Counter.builder("roster.config.reports")
                 .description("Configuration reports received from applications")
                 .register(meters);
@@ -274,6 +277,11 @@ public final class DeliveryReports implements NamespaceMemory {
                 .orElse(ClientHealth.Standing.UNREGISTERED)));
         return new ItemSubscribers(all.clients(), all.versions(), named, all.named().size() >= all.clients());
     }
+
+    /** Describes the deletion of an item. */
+    public Deletion deletion(ItemKey item) {
+ return gap.applyTo(item, subscribers(item).deletionOf(item));
+ }
 
     /** Returns the reports with errors on an item; of other members, a sample. */
     public List<ItemReport> failures(ItemKey item) {

@@ -33,7 +33,7 @@ public final class PlannedGrayReleases implements PlannedReleases {
 
     @Override
     public Deletion deletion(ItemKey item) {
-        return reports.subscribers(item).deletionOf(item);
+        return reports.deletion(item);
     }
 
     @Override
