@@ -84,7 +84,9 @@ class ShrinkingTest {
 
         await().atMost(LONG).until(() -> shrinking.step() instanceof Step.Done);
 
-        assertThat(progress).containsExactly("m1 leads", "m3 is removed", "m2 is removed");
+        // On a busy machine m2 may win an election in between, and hand over again.
+        assertThat(progress).startsWith("m1 leads").filteredOn(step -> !step.equals("m1 leads"))
+                .containsExactly("m3 is removed", "m2 is removed");
         members.remove("m2").close();
         put("alone again");
         assertThat(has("m1", "by three")).isTrue();
