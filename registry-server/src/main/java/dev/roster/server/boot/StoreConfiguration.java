@@ -15,7 +15,6 @@ import dev.roster.server.cluster.Peers;
 import dev.roster.server.cluster.bootstrap.ClusterMembers;
 import dev.roster.server.cluster.bootstrap.UrlDiscovery;
 import dev.roster.server.config.ConfigView;
-import dev.roster.server.environment.Environment;
 import dev.roster.server.environment.EnvironmentGate;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.EngineMembers;
@@ -25,9 +24,9 @@ import dev.roster.server.lifecycle.LocalMembership;
 import dev.roster.server.lifecycle.MemberRebuild;
 import dev.roster.server.lifecycle.MemberRejoin;
 import dev.roster.server.lifecycle.ServedContext;
+import dev.roster.server.namespaces.Environments;
 import dev.roster.server.registry.HeldLeases;
 import dev.roster.server.security.AuditContext;
-import dev.roster.server.security.Caller;
 import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.security.audit.AuditedStore;
 import dev.roster.server.settings.DataDirectory;
@@ -238,8 +237,7 @@ class StoreConfiguration {
     Store store(Replicator replicator, @Qualifier("watchExecutor") Executor watchExecutor, Reserve reserve,
             DiskReserve disk, SpaceCensus census, AuditWriter audit, Optional<Commits> traced, InstantSource clock) {
         Store gated = new EnvironmentGate(new UpgradeGate(new ReplicatedStore(replicator, watchExecutor)),
-                name -> Environment.suggested(name, clock.instant(),
-                        AuditContext.caller().map(Caller::name).orElse(null)));
+                name -> Environments.firstRecord(name, clock.instant(), AuditContext.caller().orElse(null)));
         Store store = new AuditedStore(new ReservingStore(gated, reserve, disk, census), audit);
         return traced.isPresent() ? new TracedStore(store, traced.get()) : store;
     }

@@ -83,6 +83,14 @@ class EnvironmentsApiTest extends NamespaceTest {
         assertThat(admin().ok("PUT", path + "-prod", "{'production': false}").get("production").asBoolean()).isFalse();
         assertThat(admin().ok("PUT", path + "-fix-prod", "{'ttl': 'P1D'}").get("production").asBoolean()).isFalse();
 
+        String pipeline = admin().ok("POST", "/api/v1/tokens",
+                "{'description': 'ci', 'pipeline': '" + name + "', 'grants': [{'namespace': '"
+                        + name + "-*', 'grants': [{'role': 'admin'}]}]}")
+                .get("secret").asString();
+        assertThat(send(json(withToken(get("/api/v1/namespaces/" + name + "-live-search/configs/a"), pipeline), "PUT",
+                "{\"format\": \"text\", \"content\": \"x\"}")).statusCode()).isEqualTo(201);
+        assertThat(admin().read(path + "-live-search").get("production").asBoolean()).isFalse();
+
         User lena = user("lena", "none", false, "{'role': 'admin'}");
         String own = "/api/v1/environments/" + namespace;
         lena.ok("PUT", own, "{'order': 7}");

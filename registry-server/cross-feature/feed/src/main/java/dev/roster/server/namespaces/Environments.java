@@ -84,6 +84,13 @@ public final class Environments {
                 .map(_ -> orSuggested(view, name)));
     }
 
+    /** Returns the record for a first write. A pipeline that writes to a preview named after a branch must not create production. */
+    public static Environment firstRecord(NamespaceName name, Instant now, @Nullable Caller writer) {
+        return writer != null && writer.rights().hasPatterns() && !writer.may(Role.EDITOR, AccessScope.EVERYWHERE)
+                ? new Environment(name, 0, false, null, Set.of(), now, writer.name(), null)
+                : Environment.suggested(name, now, writer == null ? null : writer.name());
+    }
+
     private static Environment orSuggested(ReadView view, NamespaceName name) {
         return Environment.find(view, name).orElseGet(() -> Environment.suggested(name, Instant.EPOCH, null));
     }

@@ -82,7 +82,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
                 : this;
     }
 
-    boolean hasPatterns() {
+    public boolean hasPatterns() {
         return !patterns.sets().isEmpty() || (limit != null && limit.hasPatterns());
     }
 

@@ -145,7 +145,7 @@ public final class DeliveryReports implements NamespaceMemory {
         this.self = self;
         this.health = health;
         this.clock = clock;
- this.gap = new ReportGap(store, clock, clock.instant());
+        this.gap = new ReportGap(store, clock, clock.instant());
         this.received = Counter.builder("roster.config.reports")
                 .description("Configuration reports received from applications")
                 .register(meters);
@@ -280,8 +280,8 @@ public final class DeliveryReports implements NamespaceMemory {
 
     /** Describes the deletion of an item. */
     public Deletion deletion(ItemKey item) {
- return gap.applyTo(item, subscribers(item).deletionOf(item));
- }
+        return gap.applyTo(item, subscribers(item).deletionOf(item));
+    }
 
     /** Returns the reports with errors on an item; of other members, a sample. */
     public List<ItemReport> failures(ItemKey item) {

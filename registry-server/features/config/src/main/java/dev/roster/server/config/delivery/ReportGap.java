@@ -22,12 +22,14 @@ record ReportGap(Store store, InstantSource clock, Instant startedAt) {
     Deletion applyTo(ItemKey item, Deletion known) {
         ReadView view = store.view();
         boolean unknown = !known.needsConfirmation() && clock.instant().isBefore(startedAt.plus(LENGTH))
-                && new ConfigView(view).findLast(item).filter(last -> last.publishedAt().isBefore(startedAt)).isPresent()
+                && new ConfigView(view).findLast(item).filter(last -> last.publishedAt().isBefore(startedAt))
+                        .isPresent()
                 && view.read(KeyRange.prefix(Lease.INSTANCE_PREFIX.utf8() + item.namespace() + '/'), Integer.MAX_VALUE)
                         .keys().stream().anyMatch(stored -> !stored.lease().equals(LeaseId.NONE));
         return unknown
                 ? new Deletion(known.name(), known.removes(), List.of(), List.of(),
-                        "the server has just started, and does not know yet which running instances use it", known.restorableUntil())
+                        "the server has just started, and does not know yet which running instances use it",
+                        known.restorableUntil())
                 : known;
     }
 }

@@ -68,7 +68,8 @@ class GitDeletionsTest extends GitFixture {
 
         LeaseId lease = new LeaseId(7);
         Outcome.await(local.store.grant(new Command.GrantLease(lease, Duration.ofHours(1))));
-        Outcome.await(local.store.commit(Txn.of(new Operation.PutKey(Key.of("registry/" + HERE + "/billing!1"), Value.EMPTY, lease))));
+        Outcome.await(local.store
+                .commit(Txn.of(new Operation.PutKey(Key.of("registry/" + HERE + "/billing!1"), Value.EMPTY, lease))));
         assertThat(restarted.deletion(billing).reason()).contains("just started");
 
         local.clock.advance(Duration.ofMinutes(2));
@@ -78,7 +79,8 @@ class GitDeletionsTest extends GitFixture {
     @Test
     void readsTheStoredMarksOfHeldFiles() {
         ItemKey item = new ItemKey(HERE, new ItemName("orders"));
-        HeldDeletions unused = new HeldDeletions(_ -> new Deletion("orders", List.of(), List.of(), List.of(), null, null),
+        HeldDeletions unused = new HeldDeletions(
+                _ -> new Deletion("orders", List.of(), List.of(), List.of(), null, null),
                 Instant.parse("2027-01-08T10:00:00Z"));
 
         assertThat(unused.of(item, "held ").orElseThrow().mark()).isEqualTo("held 2027-01-08T10:00:00Z");
