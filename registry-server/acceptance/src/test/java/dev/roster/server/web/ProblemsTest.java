@@ -162,7 +162,7 @@ class ProblemsTest extends ServerTest {
     static Stream<Arguments> misfits() {
         return Stream.of(
                 Arguments.of("{\"descripton\":\"x\"}", "descripton", null,
-                        "description, grants, role, secretNamespaces, secrets, ttl"),
+                        "description, grants, pipeline, role, secretNamespaces, secrets, ttl"),
                 Arguments.of("{\"role\":\"boss\"}", "role", "boss", "one of none, reader, application, editor, admin"),
                 Arguments.of("{\"role\":\"READER\"}", "role", "READER", "reader"),
                 Arguments.of("{\"role\":1}", "role", "1", "one of none, reader"),

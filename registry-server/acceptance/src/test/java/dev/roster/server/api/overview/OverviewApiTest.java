@@ -144,7 +144,7 @@ class OverviewApiTest extends ServerTest {
                         .containsExactly("MAINTENANCE 10.0.0.9 0", "VERSION cart 3", "GRAY_RELEASE cart 2",
                                 "CHANGE_SET cart limits 1",
                                 "GRAY_RELEASE cart 2", "VERSION cart 1", "INSTANCES cart 2"));
-        write("DELETE", "/configs/vault", "*", "");
+        write("DELETE", "/configs/vault?confirm=vault", "*", "");
         assertThat(asTeam(base + "/configs?deleted=true", Page.class).toString()).contains("name=cart,")
                 .doesNotContain("cart-limits");
         assertThat(asTeam(base + "/services/cart/history", ServiceHistory.class).changes()).hasSize(2);

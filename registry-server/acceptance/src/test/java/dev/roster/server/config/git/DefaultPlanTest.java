@@ -156,7 +156,7 @@ class DefaultPlanTest extends GitFixture {
 
     @Test
     void aRenameIsTriedAsAWhole() {
-        commit("orders.yml", GitHost.DELETED, "orders-prod.yml", "o: 2");
+        assertThat(pushConfirmed(Map.of("orders.yml", GitHost.DELETED, "orders-prod.yml", "o: 2"))).isNull();
         run(2);
         assertThat(seen()).containsExactly("a: 1 o: 1", "a: 1 o: 1", "a: 1 o: 1", "a: 1 o: 2");
         assertThat(GitTree.find(local.store.view(), HERE).orElseThrow().item("orders.yml")).contains(item("orders"));
@@ -308,7 +308,7 @@ class DefaultPlanTest extends GitFixture {
                 head.compute(name, (_, _) -> text.equals(GitHost.DELETED) ? null : text);
             }
             String history = "seed " + SEED + ", step " + step + ": " + files;
-            assertThat(push(files)).as(history).isNull();
+            assertThat(pushConfirmed(files)).as(history).isNull();
             driver = random.nextInt(5) == 0 ? driver() : driver;
             int seconds = List.of(0, 2, 25, 170).get(random.nextInt(4));
             for (int second = 0; second < seconds; second++) {
@@ -323,6 +323,13 @@ class DefaultPlanTest extends GitFixture {
                 assertThat(standing().unreleased()).as(history).isEmpty();
             }
         }
+    }
+
+    /** The instances use every item, so a deletion would wait. */
+    private Fetch.Failure pushConfirmed(Map<String, String> files) {
+        host.commit(files);
+        member.fetcher.fetch(ADMIN, HERE, host.head());
+        return standing().fetch().failure();
     }
 
     private void commit(String... pathsAndTexts) {

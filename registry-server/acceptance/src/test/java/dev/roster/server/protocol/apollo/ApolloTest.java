@@ -75,7 +75,7 @@ class ApolloTest extends ServerTest {
         assertThat(signed("other", "one", now).statusCode()).isEqualTo(403);
         assertThat(signed("application", "three", now).body()).contains("401", "matches no access key");
         assertThat(signed("application", "one", now - 61_000).body()).contains("401", "check the clocks");
-        send(asAdmin(application).DELETE());
+        send(asAdmin(application + "?confirm=ap-key").DELETE());
         assertThat(signed("application", "one", now).body()).contains("401", "revoked");
     }
 
