@@ -109,7 +109,7 @@ public final class EnvCommand extends NamespaceOptions implements CommandGroup {
         }
     }
 
-    @Command(name = "copy", description = "Creates an environment with the items, flags, policies and applications of another. A copy that expires can be repeated: it then gets only what it lacks.", footer = "%nExample: bin/roster env copy staging pr-12 --ttl=3d --tokens=tokens")
+    @Command(name = "copy", description = "Creates an environment with the items, flags, policies and applications of another. A copy that expires can be repeated: it then gets what it lacks, and rotated secrets.", footer = "%nExample: bin/roster env copy staging pr-12 --ttl=3d --tokens=tokens")
     static final class Copy extends ApiCommand {
         @Parameters(index = "0", paramLabel = "FROM", description = "The source.")
         private String from = "";
@@ -140,7 +140,7 @@ public final class EnvCommand extends NamespaceOptions implements CommandGroup {
                             .body(new EnvironmentCopyRequest(from, ttl, include, tokens != null)),
                     EnvironmentCopy.class);
             List<String> lines = new ArrayList<>(List.of(copy.existed()
-                    ? name + " existed, and keeps what it had. Items added from " + from + ": " + copy.items() + "."
+                    ? name + " existed, and keeps its items. Items added from " + from + ": " + copy.items() + "."
                     : "Copied " + from + " to " + name + ". Items: " + copy.items() + ".",
                     describe(copy.environment())));
             copy.leftOut().forEach(what -> lines.add("Left out: " + what));

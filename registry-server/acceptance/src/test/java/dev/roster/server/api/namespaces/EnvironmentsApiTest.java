@@ -186,7 +186,11 @@ class EnvironmentsApiTest extends NamespaceTest {
         assertThat(copy.read("/quota").get("items").asInt()).isEqualTo(50);
         assertThat(copy.read("/services/orders/definition").toString()).contains("payments");
 
+        send(json(asAdmin("/api/v1/namespaces/" + name + "/publish-rules").header("If-Match", "*"), "PUT",
+                "{\"reviewRequired\": false}"));
+        here().ok("POST", "/secret-changes", "{'path': 'orders/db', 'fields': {'password': 'rotated-hunter44'}}");
         JsonNode again = pipeline.ok("POST", path + "-b/copy", request.replace("P1D", "P2D"));
+        assertThat(readAs(token, name + "-b", "orders").body()).contains("rotated-hunter44");
         assertThat(again.get("existed").asBoolean()).isTrue();
         assertThat(again.at("/environment/expiresAt").asString())
                 .isGreaterThan(whole.at("/environment/expiresAt").asString());

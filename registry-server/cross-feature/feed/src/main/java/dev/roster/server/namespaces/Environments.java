@@ -147,7 +147,7 @@ public final class Environments {
         }).orElseThrow(() -> contended(name));
     }
 
-    static ProblemException contended(NamespaceName name) {
+    public static ProblemException contended(NamespaceName name) {
         return new ProblemException(
                 ProblemReport.of(ProblemKind.CONFLICT,
                         "Environment " + name + " is being changed concurrently. Try again"));

@@ -40,6 +40,7 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
@@ -128,8 +129,10 @@ public final class EnvironmentCopies {
         commit(to, access.copyTo(to, extras.contains(Extra.GRANTS), copier.name(), clock.instant()));
         copyServices(copier, view, from, to);
         if (extras.contains(Extra.SECRETS)) {
-            OwnSecret.all(view, from).stream().filter(secret -> !secret.fields().isEmpty())
-                    .forEach(secret -> commit(to, List.of(secret.copyTo(to, vault, store.view()))));
+            OwnSecret.all(view, from).forEach(secret -> OptimisticChange.byThePresent(store, now -> Optional.of(secret)
+                    .filter(_ -> secret.copyTo(to, vault, now, clock.instant())
+                            .map(txn -> Outcome.await(store.commit(txn)).succeeded()).orElse(true)))
+                    .orElseThrow(() -> Environments.contended(to)));
         }
         if (extras.contains(Extra.SECRET_STORES)) {
             stores.copy(copier, from, to);

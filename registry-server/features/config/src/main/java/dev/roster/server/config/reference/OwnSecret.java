@@ -8,11 +8,9 @@ import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.Application;
 import dev.roster.server.security.ApplicationItems;
-import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
@@ -22,7 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A secret of Roster's own store. A deleted one keeps its record, so that it can be put back. Checks no access.
@@ -37,6 +34,8 @@ public record OwnSecret(SecretName name, long number, Instant changedAt, String 
 
     private static final String PREFIX = ReferenceReader.OWN_SECRETS;
     private static final int FORMAT = 1;
+    /** The author of a value that was copied from another environment. */
+    private static final String COPY = "(copy)";
 
     /** The fields of a secret, now and before its last change. They must never be exposed. */
     record Values(Map<String, String> current, Map<String, String> previous) {
@@ -82,14 +81,17 @@ public record OwnSecret(SecretName name, long number, Instant changedAt, String 
                 .toList();
     }
 
-    /** Returns the operation that gives another namespace the present value, unless that has a secret of this name. */
-    public Txn copyTo(NamespaceName target, SecretVault vault, ReadView view) {
-        SecretName there = SecretName.of(target, name.path());
-        SecretVault.Sealed copy = new Values(open(vault).current, Map.of()).seal(vault, view, there);
-        return Txn.when(Stream.concat(copy.compares().stream(), Stream.of(Compare.absent(key(there)))).toList(),
-                new PutKey(key(there),
-                        new OwnSecret(there, 1, changedAt, changedBy, fields, false, sharedWith, copy.content())
-                                .toValue()));
+    /** Returns the transaction that gives another namespace the present value; empty if that has it, or has set its own. */
+    public Optional<Txn> copyTo(NamespaceName target, SecretVault vault, ReadView view, Instant now) {
+        OwnSecret there = of(view, SecretName.of(target, name.path()));
+        if (fields.isEmpty()
+                || (there.number > 0 && !(there.changedBy.equals(COPY) && changedAt.isAfter(there.changedAt)))) {
+            return Optional.empty();
+        }
+        SecretChange change = new SecretChange(there.name, SecretChange.Action.SET, there.number, fields, sharedWith);
+        SecretChange.Decision decision = change.decide(view, vault,
+                change.seal(view, vault, open(vault).current).content(), COPY, now);
+        return Optional.of(new Txn(decision.compares(), decision.operations(), List.of()));
     }
 
     static Key key(SecretName name) {
