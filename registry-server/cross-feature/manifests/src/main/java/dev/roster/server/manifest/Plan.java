@@ -203,7 +203,8 @@ final class Plan implements SectionMapper.Context {
         List<String> details = ExportedForm.differences(outcome.remove(id), null);
         details.addAll(switch (id.section()) {
             case APPLICATIONS -> List.of("its tokens are revoked");
-            case NAMESPACES -> List.of("everything in it goes, and its tokens are revoked");
+            case NAMESPACES ->
+                List.of("everything in it goes, and its tokens are revoked; 'env delete --preview' lists it");
             case GIT -> List.of("its items stay");
             case SERVICES -> List.of("its instances stay");
             default -> List.<String>of();

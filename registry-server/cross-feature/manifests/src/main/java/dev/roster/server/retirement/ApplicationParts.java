@@ -149,7 +149,8 @@ final class ApplicationParts {
                 Stream.of("service " + path() + ", with its definition and instances")
                         .filter(_ -> !serviceKeys().isEmpty()),
                 secrets(false).stream()
-                        .map(secret -> "secret " + namespace + '/' + secret + ", once it is no longer restorable"))
+                        .map(secret -> "secret " + namespace + '/' + secret
+                                + " (kept while the application can be brought back)"))
                 .flatMap(lines -> lines);
     }
 

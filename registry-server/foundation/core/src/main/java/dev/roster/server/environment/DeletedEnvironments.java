@@ -34,8 +34,11 @@ public final class DeletedEnvironments {
             Instant until = deleted.restorableUntil();
             throw new ProblemException(ProblemReport.of(ProblemKind.FORBIDDEN, "Environment " + name
                     + " was deleted at " + deleted.at().truncatedTo(ChronoUnit.SECONDS) + ". An admin can "
-                    + (until == null ? "" : "undelete it until " + until.truncatedTo(ChronoUnit.SECONDS) + ", or ")
-                    + "create it again"));
+                    + (until == null
+                            ? ""
+                            : "bring it back with 'env undelete' until " + until.truncatedTo(ChronoUnit.SECONDS)
+                                    + ", or ")
+                    + "start a new one with 'env create'"));
         }
     }
 
