@@ -129,10 +129,7 @@ public final class EnvironmentCopies {
         commit(to, access.copyTo(to, extras.contains(Extra.GRANTS), copier.name(), clock.instant()));
         copyServices(copier, view, from, to);
         if (extras.contains(Extra.SECRETS)) {
-            OwnSecret.all(view, from).forEach(secret -> OptimisticChange.byThePresent(store, now -> Optional.of(secret)
-                    .filter(_ -> secret.copyTo(to, vault, now, clock.instant())
-                            .map(txn -> Outcome.await(store.commit(txn)).succeeded()).orElse(true)))
-                    .orElseThrow(() -> Environments.contended(to)));
+            OwnSecret.all(view, from).forEach(secret -> copySecret(secret, to));
         }
         if (extras.contains(Extra.SECRET_STORES)) {
             stores.copy(copier, from, to);
@@ -165,6 +162,16 @@ public final class EnvironmentCopies {
                 Stream.of(secrets.leftOut(), access.grantsElsewhere(), tokens.withheld()).flatMap(List::stream)
                         .toList(),
                 tokens);
+    }
+
+    private void copySecret(OwnSecret secret, NamespaceName to) {
+        if (OptimisticChange.byThePresent(store, view -> secret.copyTo(to, vault, view, clock.instant())
+                .filter(txn -> !Outcome.await(store.commit(txn)).succeeded()).isEmpty()
+                        ? Optional.of(true)
+                        : Optional.empty())
+                .isEmpty()) {
+            throw Environments.contended(to);
+        }
     }
 
     private void copyServices(Caller copier, ReadView view, NamespaceName from, NamespaceName to) {
