@@ -117,6 +117,18 @@ class RetiringTest extends CommandTest {
     }
 
     @Test
+    void aNewUserOfTheSameNameInheritsNoGrant() {
+        onboard(admin());
+        String bob = user("bob", "none", false, "{'role': 'editor', 'kind': 'owner', 'name': '" + app + "'}").name;
+        roster(0, "app retire " + app + " --confirm=" + app);
+        admin().ok("DELETE", "/api/v1/users/" + bob, "");
+        user("bob", "none", false);
+
+        assertThat(roster(0, "app undelete " + app)).contains("another holder");
+        assertThat(admin().read("/grants").toString()).doesNotContain(bob);
+    }
+
+    @Test
     void leavesReviewAndGitTheirSay() {
         User git = admin().in(namespace + "-git");
         onboard(admin());
@@ -175,6 +187,7 @@ class RetiringTest extends CommandTest {
                 .header("Content-Type", "application/octet-stream")
                 .POST(HttpRequest.BodyPublishers.ofString("{\"properties\": [{\"name\": \"a\"}]}"))).statusCode())
                 .isLessThan(300);
+        admin().publish(app + "-batch", "yaml", "a: 1\n");
         roster(0, "app retire " + app + " --confirm=" + app);
         assertThat(keys()).anyMatch(key -> key.startsWith("config/own-secret/"));
 
@@ -187,7 +200,7 @@ class RetiringTest extends CommandTest {
             return true;
         });
 
-        assertThat(keys()).as("those of a deleted item expire by themselves")
+        assertThat(keys()).filteredOn(key -> !key.contains("-batch")).as("those of a deleted item expire by themselves")
                 .allMatch(key -> key.matches("config/(deleted|version|first)/.*"));
         roster(1, "app undelete " + app);
     }

@@ -24,6 +24,8 @@ import dev.roster.server.security.Grants.Granted;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.time.InstantSource;
@@ -64,7 +66,8 @@ public final class Comebacks {
         if (only != null) {
             caller.require(Role.ADMIN, AccessScope.of(only));
         }
-        List<RetiredRecord> all = RetiredRecord.all(Outcome.await(store.linearizableView()))
+        ReadView view = Outcome.await(store.linearizableView());
+        List<RetiredRecord> all = RetiredRecord.all(view)
                 .filter(record -> record.name().name().equals(application)
                         && record.restorableUntil().isAfter(clock.instant())
                         && (only == null || only.equals(record.name().namespace()))
@@ -84,7 +87,15 @@ public final class Comebacks {
         }
         List<String> remaining = new ArrayList<>();
         for (RetiredRecord record : all) {
-            record.grants().forEach(held -> grant(caller, held).ifPresent(remaining::add));
+            Revision retired = view.find(RetiredRecord.key(record.name())).orElseThrow().created();
+            for (Held held : record.grants()) {
+                // The view is from before this call has brought accounts back.
+                if (held.hasNewHolder(view, retired)) {
+                    remaining.add(ApplicationParts.describe(held) + ": that name now belongs to another holder");
+                } else {
+                    grant(caller, held).ifPresent(remaining::add);
+                }
+            }
             define(caller, record);
             remaining.addAll(items.undelete(caller, record));
             Outcome.await(store.commit(Txn.of(new DeleteKeys(RetiredRecord.key(record.name())).withoutPrevious())));

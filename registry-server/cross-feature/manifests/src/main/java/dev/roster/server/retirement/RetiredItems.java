@@ -109,6 +109,9 @@ record RetiredItems(Store store, ConfigReleases releases, ChangeSets changeSets)
         String title = "Bring back " + name.name();
         List<String> remaining = new ArrayList<>();
         apply(caller, name, title, undeletions(record)).ifPresent(remaining::add);
+        record.items().stream().map(item -> new ItemKey(name.namespace(), new ItemName(item)))
+                .filter(item -> new ConfigView(store.view()).findLast(item).isEmpty())
+                .forEach(item -> remaining.add("item " + item + ": it was removed for good"));
         boolean followsGit = store.view().find(GitMark.of(name.namespace())).isPresent();
         Optional<ChangeSet> asked = pending(caller, name, title).findFirst();
         undeletions(record).forEach(change -> remaining.add("item " + change.item() + ": "

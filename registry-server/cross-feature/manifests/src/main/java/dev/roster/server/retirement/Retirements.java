@@ -7,6 +7,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.Release;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.check.MetadataSupply;
 import dev.roster.server.deletion.Deletions;
@@ -245,9 +246,11 @@ public final class Retirements {
                     Key key = RetiredRecord.key(record.name());
                     ApplicationParts parts = new ApplicationParts(store.view(), record.name(), true);
                     List<Operation> operations = new ArrayList<>(List.of(new DeleteKeys(key).withoutPrevious()));
-                    // If its name is in use again, or items have stayed, they may need its secrets.
-                    if (record.whole() && parts.account == null && parts.items.isEmpty() && parts.doubtful.isEmpty()
-                            && parts.serviceKeys().isEmpty()) {
+                    // If its name is in use again, or items with references have stayed, they may need its secrets.
+                    if (record.whole() && parts.account == null && parts.items.isEmpty()
+                            && parts.serviceKeys().isEmpty() && parts.doubtful.stream().noneMatch(
+                                    item -> new ConfigView(view).findRelease(item).map(Release::references)
+                                            .isPresent())) {
                         parts.keptKeys().forEach(range -> operations.add(new DeleteKeys(range).withoutPrevious()));
                     }
                     Outcome.await(store.commit(new Txn(

@@ -7,6 +7,7 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,11 @@ public record ApplicationAccess(ReadView view, ApplicationName name) {
 
     /** One grant of a holder. */
     public record Held(Grantee holder, NamespaceSelector namespace, Grant grant) {
+        /** Returns whether its holder's name now belongs to a user, group or account that was created after a revision. */
+        public boolean hasNewHolder(ReadView view, Revision since) {
+            return view.find(holder.key()).filter(stored -> stored.created().isAfter(since)).isPresent();
+        }
+
         /** Parses the output of {@link #toString}. */
         public static Held parse(String text) {
             String[] parts = text.split(" ", 3);
