@@ -6,7 +6,6 @@ import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemName;
-import dev.roster.server.config.git.CommitReader.Difference;
 import dev.roster.server.config.git.Fetch.FailedException;
 import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.Repositories.Entry;

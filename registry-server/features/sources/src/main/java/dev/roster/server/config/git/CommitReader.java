@@ -91,33 +91,6 @@ final class CommitReader {
     private GitOverrides overrides;
     private @Nullable FileOwners owners;
 
-    /**
-     * What a commit publishes.
-     *
-     * @param tracking stores the files that differ
-     * @param losses existing items that are replaced or deleted
-     * @param unavailable paths of broken files that have no good version
-     * @param failure names the broken files and the deletions that wait, null if there are none
-     */
-    record Difference(List<ItemChange> changes, List<Operation> tracking, List<FileWarning> notes,
-            List<FileWarning> losses, List<String> unavailable, @Nullable Failure failure) {
-
-        /** Returns the items that are new. */
-        List<FileWarning> additions() {
-            return changes.stream()
-                    .filter(change -> change instanceof ItemChange.Publish publish
-                            && publish.expected() instanceof Expectation.Absent)
-                    .map(change -> FileWarning.of(change.item().name().value(), "is added")).toList();
-        }
-
-        Difference withReason(String reason) {
-            return failure == null
-                    ? this
-                    : new Difference(changes, tracking, notes, losses, unavailable,
-                            new Failure(failure.cause(), failure.commit(), reason, failure.faults()));
-        }
-    }
-
     CommitReader(ReadView view, NamespaceName namespace, Settings settings, Snapshot branch, SecretVault vault) {
         this.view = view;
         this.namespace = namespace;

@@ -11,7 +11,6 @@ import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.LargeChanges;
 import dev.roster.server.config.WriteRules;
-import dev.roster.server.config.git.CommitReader.Difference;
 import dev.roster.server.config.git.Fetch.Cause;
 import dev.roster.server.config.git.Fetch.FailedException;
 import dev.roster.server.config.git.Fetch.Failure;
