@@ -163,7 +163,7 @@ public class Shells {
                 throw new NoSuchEnvironmentException(named.get());
             }
         } catch (GatewayException e) {
-            // The page itself says that the server is away; a switcher with fewer names is no second message.
+            // The page itself says that the server is down; a switcher with fewer names is no second message.
         }
     }
 
