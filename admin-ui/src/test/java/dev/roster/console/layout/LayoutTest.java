@@ -132,7 +132,7 @@ class LayoutTest extends PageTest {
         assertThat(browser.location()).isEqualTo("/console/ns/staging/access");
 
         browser.press(browser.button("Go"), Map.of("name", "not-there-yet"));
-        assertThat(browser.page().select("h1").text()).isEqualTo("No such namespace");
+        assertThat(browser.page().select("h1").text()).isEqualTo("No such environment");
         assertThat(browser.page().select(".switcher li a").eachText()).containsExactly("default", "staging");
     }
 
@@ -142,7 +142,7 @@ class LayoutTest extends PageTest {
         browser.press(browser.button("Go"), Map.of("name", "<b>Not</b>"));
 
         assertThat(browser.location()).isEqualTo("/console/namespaces");
-        assertThat(browser.notice()).startsWith("“<b>Not</b>” is not a valid namespace name");
+        assertThat(browser.notice()).startsWith("“<b>Not</b>” is not a valid environment name");
         assertThat(browser.page().select(".notice b")).isEmpty();
     }
 
@@ -162,9 +162,9 @@ class LayoutTest extends PageTest {
                 "Administration");
         assertThat(browser.page().select(".context a").eachText()).contains("Services");
         assertThat(browser.click("Administration").select("main a").eachText()).containsExactlyInAnyOrder(
-                "Namespaces",
+                "Environments",
                 "Tokens", "API explorer");
-        assertThat(browser.page().select(".me-role").text()).isEqualTo("In namespaces");
+        assertThat(browser.page().select(".me-role").text()).isEqualTo("In environments");
 
         browser.open("/console/ns/tools");
         assertThat(browser.page().select("nav a").eachText()).contains("Configuration").doesNotContain("Services");
@@ -177,8 +177,8 @@ class LayoutTest extends PageTest {
         server.grant("eve", "shop", new Grant(Role.READER));
         browser.signIn("eve").open("/console/ns/stock");
         assertThat(browser.status()).isEqualTo(403);
-        assertThat(browser.page().select("main").text()).contains("You need: Reader in the whole namespace",
-                "An admin of the namespace stock can grant it.");
+        assertThat(browser.page().select("main").text()).contains("You need: Reader in the whole environment",
+                "An admin of the environment stock can grant it.");
         assertThat(browser.open("/console").select(".switcher-value").text()).isEqualTo("shop");
     }
 

@@ -18,7 +18,7 @@ class WordingTest {
     private static final String PLURALS = "agents|applications|approvals|attempts|backups|builds|bytes|callers|calls"
             + "|candidates|changes|characters|checks|clients|connections|days|differences|documents|drafts|entries"
             + "|errors|failures|files|findings|grants|groups|hosts|hours|instances|items|keys|leases|levels|lines|links"
-            + "|locks|loggers|members|minutes|names|namespaces|parties|permits|problems|profiles|properties"
+            + "|locks|loggers|members|minutes|names|environments|parties|permits|problems|profiles|properties"
             + "|protocols|releases|requests|results|revisions|seconds|secrets|services|sessions|sets|steps|streams"
             + "|subscribers|times|tokens|users|values|versions|warnings|weeks|years|zones";
 
@@ -26,6 +26,8 @@ class WordingTest {
     private static final Pattern ONE_AND_PLURAL = Pattern.compile("(?<!(?i:version|step|line|entry|revision) |[\\d.,])"
             + "\\b1 (?!(?:and|at|by|for|from|had|in|of|on|or|to|with|\\w+s|" + PLURALS.replaceAll("s\\b", "")
             + ") )(?:[a-z]+ )?(?:" + PLURALS + ")\\b|\\w\\(s\\)");
+
+    private static final Pattern NAMESPACE = Pattern.compile("(?i)namespace|命名空间");
 
     /** What not to write, and what to write instead. */
     private static final Map<String, String> ENGLISH = Map.ofEntries(
@@ -63,9 +65,18 @@ class WordingTest {
     }
 
     @Test
+    void environmentsAreNotCalledNamespaces() throws IOException {
+        for (Properties language : List.of(english, MessagesTest.messages("_zh"))) {
+            assertThat(language.stringPropertyNames())
+                    .filteredOn(key -> NAMESPACE.matcher(language.getProperty(key)).find())
+                    .as("write: environment. Only Vault's own term stays").containsExactly("stores.vaultNamespace");
+        }
+    }
+
+    @Test
     void rulesAreRoutingRules() {
         assertThat(find(Pattern.compile("(?i)\\brules?\\b"), 0, 1, 2))
-                .as("flags have targeting, a namespace has policies, a service has settings")
+                .as("flags have targeting, an environment has policies, a service has settings")
                 .allMatch(text -> text.contains("routing") || text.contains("Routing"));
     }
 

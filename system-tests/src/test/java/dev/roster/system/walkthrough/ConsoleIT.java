@@ -102,7 +102,7 @@ class ConsoleIT {
             console.signIn("admin", roster.adminPassword());
             console.open("/console/users/admin");
             console.page().getByLabel("Can read secrets in").selectOption("SOME");
-            console.page().getByLabel("Specific namespaces").fill("shop, stock");
+            console.page().getByLabel("Specific environments").fill("shop, stock");
             console.press("Change secret access");
             assertThat(console.page().locator("main")).containsText("Secret access of “admin” changed.");
             console.screenshot("user-secrets");
@@ -161,7 +161,7 @@ class ConsoleIT {
             grantEditor(console, "olive", "OWNER", "orders");
             grantEditor(console, "olive", "ON_CALL", "");
             assertThat(console.page().locator("table")).containsText("as an owner of orders");
-            assertThat(console.page().locator("table")).containsText("on call for the whole namespace");
+            assertThat(console.page().locator("table")).containsText("on call for the whole environment");
             console.screenshot("owner-on-call");
         }
         assertThat(roster.client().grants().grants("shop", PageRequest.first()).items()).singleElement()

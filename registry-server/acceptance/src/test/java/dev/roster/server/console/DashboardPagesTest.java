@@ -30,7 +30,7 @@ class DashboardPagesTest extends ConsoleTest {
         browser.signIn(user);
 
         assertThat(browser.page().select("h1, .verdict").eachText()).containsExactly("3 things need attention",
-                "In 2 of 2 namespaces.");
+                "In 2 of 2 environments.");
         assertThat(browser.page().select("#attention + table tbody th").eachText()).containsExactly(
                 "Down: orders in " + namespace,
                 "Warning: limits config item in " + namespace, "Warning: planned in " + first);

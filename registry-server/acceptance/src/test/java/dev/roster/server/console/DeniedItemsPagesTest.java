@@ -43,7 +43,7 @@ class DeniedItemsPagesTest extends ConsoleTest {
         assertThat(health.healthy()).isEqualTo(1);
         assertThat(health.concern()).extracting("kind", "check", "detail").containsExactly(ConcernKind.WARNING,
                 "config-access", "access to configuration is denied; it needs reader on items/billing-prod, "
-                        + "items/limits in namespace shared");
+                        + "items/limits in environment shared");
 
         register("billing", "one", "");
         assertThat(health().concern()).isNull();

@@ -22,7 +22,7 @@ class EnvironmentPagesTest extends ConsoleTest {
 
         browser.post("/console/ns/" + typo + "/editor", Map.of("_csrf", browser.page().select("[name=_csrf]").val(),
                 "item", "orders", "format", "YAML", "content", "a: 1", "base", "0"));
-        assertThat(browser.page().select("h1").text()).isEqualTo("No such namespace");
+        assertThat(browser.page().select("h1").text()).isEqualTo("No such environment");
         assertThat(status(typo)).isEqualTo(404);
 
         browser.click("Create " + typo + "…");

@@ -86,7 +86,7 @@ class GroupPagesTest extends AdministrationTest {
         browser.signIn("admin").open("/console/groups/payments");
 
         assertThat(browser.rows("table")).containsExactly(
-                List.of("shop", "Editor in the whole namespace", "payments group"));
+                List.of("shop", "Editor in the whole environment", "payments group"));
         browser.open(browser.page().select("table a:matches(^shop$)").attr("href"));
         assertThat(browser.location()).isEqualTo("/console/ns/shop/access/group:payments");
     }
@@ -128,6 +128,6 @@ class GroupPagesTest extends AdministrationTest {
         browser.open(page);
 
         assertThat(browser.status()).isEqualTo(403);
-        assertThat(browser.page().select(".problem-detail").text()).isEqualTo("You need: Admin in all namespaces");
+        assertThat(browser.page().select(".problem-detail").text()).isEqualTo("You need: Admin in all environments");
     }
 }

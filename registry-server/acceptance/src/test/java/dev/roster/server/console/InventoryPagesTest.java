@@ -25,7 +25,7 @@ class InventoryPagesTest extends ConsoleTest {
 
         assertThat(browser.page().select("#protocols tbody tr")).hasSize(Protocol.values().length);
         assertThat(browser.page().select("#protocols").text()).contains(
-                "port " + port(Protocol.EUREKA) + " · no TLS · namespace default",
+                "port " + port(Protocol.EUREKA) + " · no TLS · environment default",
                 "ports " + port(Protocol.NACOS) + ", " + (port(Protocol.NACOS) + 1000));
         assertThat(browser.rows("#client-list")).singleElement()
                 .satisfies(row -> assertThat(row).containsSubsequence("127.0.0.1", "Eureka", user, "2 1 denied", "0"));

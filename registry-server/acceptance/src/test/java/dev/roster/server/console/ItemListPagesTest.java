@@ -33,7 +33,7 @@ class ItemListPagesTest extends CatalogTest {
         browser.click("Need attention 1");
         assertThat(textsOf(NAMES)).containsExactly("orders");
         filter("PLIC");
-        assertThat(textOf(".empty")).contains("Nothing matches", "Search all namespaces");
+        assertThat(textOf(".empty")).contains("Nothing matches", "Search all environments");
         browser.click("All 1");
         assertThat(textsOf(NAMES)).containsExactly("application");
     }

@@ -261,7 +261,7 @@ class KeysPagesTest extends ConsoleTest {
         press("Delete 1 key", Map.of());
         assertThat(send(asAdmin("").uri(consul)).statusCode()).isEqualTo(404);
         open("/keys?tree=consul");
-        assertThat(text("main")).contains("use another namespace").doesNotContain("New key");
+        assertThat(text("main")).contains("use another environment").doesNotContain("New key");
     }
 
     private static String at(String key) {

@@ -23,7 +23,7 @@ class SearchPagesTest extends ConsoleTest {
     void findsEveryKindByAnyPartWhateverTheCase() {
         browser.signIn(userWith("{\"role\":\"editor\"}")).open("/console/search?q=UOKK");
 
-        assertThat(browser.page().select(".verdict").text()).isEqualTo("5 results in 1 namespace.");
+        assertThat(browser.page().select(".verdict").text()).isEqualTo("5 results in 1 environment.");
         assertThat(browser.page().select("tbody th").eachText()).containsExactly("old-quokka-feed", "the-quokka",
                 "zoo:2", "zoo:3", "Quokka-1");
         assertThat(browser.page().select("mark").eachText()).hasSize(5).containsOnly("uokk");
@@ -38,7 +38,7 @@ class SearchPagesTest extends ConsoleTest {
         browser.signIn(userWith("{\"role\":\"reader\",\"kind\":\"items\",\"name\":\"zoo\"}"));
         browser.open("/console/search?q=quokka");
 
-        assertThat(browser.page().select(".verdict").text()).isEqualTo("2 results in 1 namespace.");
+        assertThat(browser.page().select(".verdict").text()).isEqualTo("2 results in 1 environment.");
         assertThat(browser.page().select("main").text()).doesNotContain("Edit", "Replace");
     }
 
@@ -53,7 +53,7 @@ class SearchPagesTest extends ConsoleTest {
 
         browser.open("/console/search?q=wombat.maxSize");
 
-        assertThat(browser.page().select(".verdict").text()).isEqualTo("1 result in 1 namespace.");
+        assertThat(browser.page().select(".verdict").text()).isEqualTo("1 result in 1 environment.");
         assertThat(browser.page().select("tbody tr").eachText())
                 .containsExactly("zoo " + namespace + " wombat.max-size");
     }
@@ -73,7 +73,7 @@ class SearchPagesTest extends ConsoleTest {
         signInAsAdmin().open("/console/search?q=%3Cb%3Enowhere&in=" + namespace);
 
         assertThat(browser.page().select("h1").text()).isEqualTo("<b>nowhere");
-        assertThat(browser.page().select("main").text()).contains("No results.", "Search all namespaces");
+        assertThat(browser.page().select("main").text()).contains("No results.", "Search all environments");
         assertThat(browser.open("/console/search").select("main").text()).contains("Enter any part of a name");
     }
 }

@@ -161,7 +161,7 @@ class ServicePagesTest extends ConsoleTest {
                 .headers().firstValue("Roster-Revision").orElseThrow();
         signInAsAdmin();
         open("/dependencies");
-        assertThat(shown(".empty h2")).isEqualTo("No service in this namespace has subscribers");
+        assertThat(shown(".empty h2")).isEqualTo("No service in this environment has subscribers");
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpResponse<InputStream> stream = follow(client, ",\"subscriber\":\"checkout-7\"");
             try (InputStream _ = stream.body()) {

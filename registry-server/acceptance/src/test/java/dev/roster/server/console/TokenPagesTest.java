@@ -63,7 +63,7 @@ class TokenPagesTest extends AdministrationTest {
                 Map.of("description", "orders", "role", "APPLICATION", "secrets", "SOME", "namespaces", "", "password",
                         PASSWORD));
         assertThat(browser.status()).isEqualTo(400);
-        assertThat(browser.page().select("#namespaces-error").text()).startsWith("Enter at least one namespace");
+        assertThat(browser.page().select("#namespaces-error").text()).startsWith("Enter at least one environment");
         assertThat(browser.page().select("#description").val()).isEqualTo("orders");
         assertThat(browser.page().select("#description-error")).isEmpty();
 

@@ -104,18 +104,18 @@ class UserPagesTest extends AdministrationTest {
         assertThat(browser.page().select("#secrets option[selected]").val()).as("stays").isEqualTo("SOME");
         browser.press(browser.button("Change secret access"), Map.of("secrets", "ALL", "namespaces", ""));
         assertThat(browser.open("/console/users").select("tr:contains(mira) td").get(1).text())
-                .isEqualTo("all namespaces");
+                .isEqualTo("all environments");
     }
 
     @Test
     void saysWhatIsWrongWithARightToReadSecrets() {
         browser.signIn("admin").open("/console/users/mira");
         browser.press(browser.button("Change secret access"), Map.of("secrets", "SOME", "namespaces", " , "));
-        assertThat(browser.page().select("#namespaces-error").text()).startsWith("Enter at least one namespace");
+        assertThat(browser.page().select("#namespaces-error").text()).startsWith("Enter at least one environment");
         assertThat(browser.page().select("#password-error")).isEmpty();
 
         browser.press(browser.button("Change secret access"), Map.of("secrets", "ALL", "namespaces", "shop"));
-        assertThat(browser.page().select("#namespaces-error").text()).startsWith("Select “Specific namespaces”");
+        assertThat(browser.page().select("#namespaces-error").text()).startsWith("Select “Specific environments”");
         assertThat(browser.page().select("#namespaces").val()).as("what was typed is kept").isEqualTo("shop");
 
         browser.press(browser.button("Change secret access"), Map.of("secrets", "SOME", "namespaces", "No Name!"));
@@ -200,9 +200,9 @@ class UserPagesTest extends AdministrationTest {
         assertThat(browser.page().select(".card-note").text()).isEqualTo("Member of payments – Reader");
         assertThat(browser.rows("table")).containsExactly(
                 List.of("stock", "Editor on the item orders", "mira user"),
-                List.of("shop", "Admin in the whole namespace", "payments group"));
+                List.of("shop", "Admin in the whole environment", "payments group"));
         assertThat(browser.open("/console/users/reader").select(".card-empty").text())
-                .isEqualTo("No grants in any namespace.");
+                .isEqualTo("No grants in any environment.");
     }
 
     @Test
