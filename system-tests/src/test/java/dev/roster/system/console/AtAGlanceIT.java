@@ -106,7 +106,7 @@ class AtAGlanceIT {
 
     private void findsTheCauseAmongManyNamespaces() {
         reloadUntil("/console", "main", "pg_isready: no response");
-        assertThat(console.page().locator(".verdict")).hasText("In 2 of 1,002 namespaces.");
+        assertThat(console.page().locator(".verdict")).hasText("In 2 of 1,002 environments.");
         look("dashboard");
         console.open("/console");
         console.click(ConsoleBrowser.link(console.row("postgres", "in production"), "See the instance"));

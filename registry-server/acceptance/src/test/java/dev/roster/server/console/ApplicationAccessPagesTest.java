@@ -169,6 +169,6 @@ class ApplicationAccessPagesTest extends AdministrationTest {
 
         assertThat(browser.notice()).isEqualTo("Application “orders” retired.");
         assertThat(browser.open(PAGE).select(".card-empty").text())
-                .startsWith("No applications in this namespace yet.");
+                .startsWith("No applications in this environment yet.");
     }
 }

@@ -29,7 +29,7 @@ class GrantPagesTest extends AdministrationTest {
         browser.signIn("admin").open("/console/ns/shop");
         browser.click("Administration");
         browser.click("Access");
-        assertThat(browser.page().select(".empty h2").text()).startsWith("No grants in this namespace");
+        assertThat(browser.page().select(".empty h2").text()).startsWith("No grants in this environment");
 
         browser.submit(FORM,
                 Map.of("who", "user", "name", " eve ", "role", "EDITOR", "kind", "ITEMS", "things", "orders-*"));
@@ -95,8 +95,8 @@ class GrantPagesTest extends AdministrationTest {
 
         assertThat(browser.rows("table")).extracting(row -> row.subList(0, 2)).containsExactly(
                 List.of("orders application", "Reader on all coordination objects"),
-                List.of("tools:probe application", "Reader in the whole namespace"),
-                List.of("payments group", "Admin in the whole namespace"));
+                List.of("tools:probe application", "Reader in the whole environment"),
+                List.of("payments group", "Admin in the whole environment"));
     }
 
     @Test
@@ -106,7 +106,7 @@ class GrantPagesTest extends AdministrationTest {
         browser.submit(FORM, Map.of("name", "eve", "role", "ADMIN", "kind", "ITEMS"));
         assertThat(browser.status()).isEqualTo(400);
         assertThat(browser.page().select("#role-error").text())
-                .startsWith("The Admin role applies only to a whole namespace");
+                .startsWith("The Admin role applies only to a whole environment");
         assertThat(browser.page().select("#name").val()).isEqualTo("eve");
 
         browser.submit(FORM, Map.of("role", "READER", "kind", "ON_CALL"));
@@ -132,7 +132,8 @@ class GrantPagesTest extends AdministrationTest {
                 new Grant(Role.EDITOR, Kind.ITEMS, "b"));
         browser.signIn("admin").open(PAGE);
         browser.click("Edit");
-        assertThat(browser.page().select(".held li .grant").eachText()).containsExactly("Reader in the whole namespace",
+        assertThat(browser.page().select(".held li .grant").eachText()).containsExactly(
+                "Reader in the whole environment",
                 "Editor on the item a", "Editor on the item b");
 
         browser.press(browser.page().select("button[aria-label='Revoke grant 2']").first(), Map.of());
@@ -154,7 +155,7 @@ class GrantPagesTest extends AdministrationTest {
         browser.press(browser.button("Revoke all"), Map.of());
 
         assertThat(browser.notice()).startsWith("Another user changed this in the meantime");
-        assertThat(browser.page().select(".held .grant").text()).isEqualTo("Editor in the whole namespace");
+        assertThat(browser.page().select(".held .grant").text()).isEqualTo("Editor in the whole environment");
     }
 
     @Test
@@ -180,8 +181,9 @@ class GrantPagesTest extends AdministrationTest {
                 Map.of("role", "READER", "kind", "SERVICES", "things", "orders"));
 
         assertThat(browser.page().select("#answer-title").text()).isEqualTo("Reader on the service orders");
-        assertThat(browser.rows("table")).containsExactly(List.of("admin user", "Admin in all namespaces"),
-                List.of("mira user", "Editor in all namespaces"), List.of("reader user", "Reader in all namespaces"),
+        assertThat(browser.rows("table")).containsExactly(List.of("admin user", "Admin in all environments"),
+                List.of("mira user", "Editor in all environments"),
+                List.of("reader user", "Reader in all environments"),
                 List.of("orders application", "Application by default, as an application"),
                 List.of("eve user", "Editor on services order*"));
 
@@ -229,8 +231,8 @@ class GrantPagesTest extends AdministrationTest {
         browser.open(page);
 
         assertThat(browser.status()).isEqualTo(403);
-        assertThat(browser.page().select("main").text()).contains("You need: Admin in the whole namespace",
-                "An admin of the namespace shop can grant it.");
+        assertThat(browser.page().select("main").text()).contains("You need: Admin in the whole environment",
+                "An admin of the environment shop can grant it.");
         assertThat(browser.click("Administration").select("main a:contains(Access)").attr("href"))
                 .as("where eve may go").isEqualTo("/console/ns/stock/access");
     }

@@ -106,7 +106,7 @@ class ConsolePagesTest extends ServerTest {
         assertThat(open(get("/console/ns/" + NAMESPACE + "/configs/promoted/history")).body())
                 .contains("Promoted from a gray release");
         assertThat(open(get("/console/ns/" + NAMESPACE + "/access/who?role=READER&kind=ITEMS&things=ab")).body())
-                .contains("in all namespaces", "in the whole namespace").doesNotContain("admin everywhere");
+                .contains("in all environments", "in the whole environment").doesNotContain("admin everywhere");
     }
 
     /** Tells a page of one service or item from a list: in the empty namespace those are all "not found". */
