@@ -68,7 +68,11 @@ command_help() {
     ! is_jar_command "$topic $argument" || topic="$topic $argument"
   done
   if [ "$topic" != cluster ] && is_jar_command "$topic"; then
-    sed -n "/^## $topic\$/,/^\`\`\`\$/p" "$reference" | sed '1,3d; $d'
+    # The reference has the common options once, in its first section.
+    awk -v topic="$topic" '/^## / { section = substr($0, 4) }
+      /^```/ { code = !code; next }
+      code && section == "Common options" { common = common $0 "\n" }
+      code && section == topic { if (/^ +\[common options\]$/) printf "%s", common; else print }' "$reference"
   elif usage | awk '/^  [a-z]/ { print $1 }' | grep -qxF -e "$topic"; then
     usage
   else

@@ -26,6 +26,8 @@ class DocumentedCommandsTest {
     private static final Pattern CALL = Pattern.compile("bin/roster ([a-z-]+(?:[ \\n]+[^`#&|\\n]*)?)");
     private static final String QUOTED = "\\$\\([^)]*\\)|\"[^\"]*\"|(?<==)'[^']*'";
 
+    private static final Predicate<String> IS_COMMON_OPTION = Pattern
+            .compile("^  (-h, |    )--(ca-file|context|help|password-file|token-file|url|user)[= ]").asPredicate();
     /** What the launcher does by itself to its three members. */
     private static final Predicate<String> LAUNCHERS = Pattern.compile("^\\s*cluster(?!\\s+upgrade)").asPredicate();
 
@@ -76,15 +78,38 @@ class DocumentedCommandsTest {
     @Test
     void referenceSaysWhatHelpSays() throws IOException {
         String text = Files.readString(REFERENCE);
-        String listed = all(commands).map(command -> "## " + command.getCommandSpec().qualifiedName().substring(11)
-                + "\n\n```text\n" + command.getUsageMessage().strip() + "\n```\n").collect(Collectors.joining("\n"));
-        String updated = text.substring(0, text.indexOf("## ")) + listed;
+        List<String> common = commands.getSubcommands().get("config").getUsageMessage().lines()
+                .filter(IS_COMMON_OPTION).toList();
+        String listed = all(commands)
+                .map(command -> "\n## " + command.getCommandSpec().qualifiedName().substring(11) + "\n\n"
+                        + block(abbreviate(command.getUsageMessage().strip().lines().toList(), common)))
+                .collect(Collectors.joining());
+        String updated = text.substring(0, text.indexOf("```text")) + block(common) + listed;
         if (Boolean.getBoolean("roster.docs.write")) {
             Files.writeString(REFERENCE, updated);
         }
 
         assertThat(Files.readString(REFERENCE))
                 .as("%s; -Droster.docs.write=true updates it", PROJECT.relativize(REFERENCE)).isEqualTo(updated);
+    }
+
+    /** Puts one line in place of the common options, behind the command's own, if the command has them all. */
+    private static List<String> abbreviate(List<String> help, List<String> common) {
+        if (!help.containsAll(common)) {
+            return help;
+        }
+        List<String> lines = new ArrayList<>(help);
+        int end = lines.indexOf(common.getLast());
+        while (lines.get(end).startsWith(" ")) {
+            end++;
+        }
+        lines.add(end, "      [common options]");
+        lines.removeAll(common);
+        return lines;
+    }
+
+    private static String block(List<String> lines) {
+        return "```text\n" + String.join("\n", lines) + "\n```\n";
     }
 
     @Test

@@ -47,7 +47,9 @@ final class ProductNames {
 
     /** Every command has the option {@code --help}, so each has a name here. */
     private static Stream<String> commands() {
-        return find("(?s)\n## ([a-z -]+)\n\n```text\n(.*?)```", reference("commands"))
+        String page = reference("commands");
+        String common = find("(?s)```text\n(.*?)\n```", page).findFirst().orElseThrow().group(1);
+        return find("(?s)\n## ([a-z -]+)\n\n```text\n(.*?)```", page.replace("      [common options]", common))
                 .flatMap(command -> find("(?m)^  (?:(-\\w), |    )(--[\\w.-]+)", command.group(2))
                         .flatMap(
                                 option -> Stream.concat(Stream.ofNullable(option.group(1)), Stream.of(option.group(2))))

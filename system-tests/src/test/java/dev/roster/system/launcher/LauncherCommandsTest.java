@@ -112,17 +112,21 @@ class LauncherCommandsTest {
     @Test
     void showsTheHelpOfEveryCommandWithoutABuild() {
         List<String> commands = project.read("docs/reference/commands.md").lines()
-                .filter(line -> line.startsWith("## ") && !line.equals("## cluster")).map(line -> line.substring(3))
+                .filter(line -> line.matches("## [a-z -]+") && !line.equals("## cluster"))
+                .map(line -> line.substring(3))
                 .toList();
         String usage = project.run("help").output();
 
         assertThat(commands).hasSizeGreaterThan(30).allSatisfy(command -> {
             var help = project.run((command + " --help").split(" "));
             assertThat(help.exitCode()).isZero();
-            assertThat(help.output()).startsWith("Usage: bin/roster " + command + " ").doesNotContain("```")
-                    .contains("Example: bin/roster " + command);
+            assertThat(help.output()).startsWith("Usage: bin/roster " + command + " ")
+                    .doesNotContain("```", "[common options]")
+                    .contains("-h, --help", "Example: bin/roster " + command);
             assertThat(usage).contains("\n  " + command.split(" ")[0] + (command.contains(" ") ? " " : ""));
         });
+        assertThat(project.run("config", "list", "--help").output()).contains("--prefix=TEXT", "--url=ADDRESS");
+        assertThat(project.run("master-key", "--help").output()).doesNotContain("--url");
         assertThat(
                 List.of("start", "cluster", "agent", "samples", "stop", "certificates", "build", "install", "package"))
                 .allSatisfy(command -> assertThat(project.run(command, "-h").output()).isEqualTo(usage));
