@@ -20,16 +20,10 @@ public record DiffView(int added, int removed, int lines, boolean split, LineDif
     private static final Pattern TYPED = Pattern.compile("(?<=\")\\{secret}(?:(?!\\{/secret})[^\"\\\\]|\\\\.)*+"
             + "|(?<=')\\{secret}(?:(?!\\{/secret})[^']|'')*+|(?<!\\$)\\{secret}(?:(?!\\{/secret}).)*+");
 
-    /** A difference without its documents. */
-    public DiffView(int added, int removed, int lines, boolean split, LineDiff.Shown shown) {
-        this(added, removed, lines, split, shown, "", "");
-    }
-
     /** Compares two documents; one that does not exist is empty. Their secrets are encrypted, or masked by the server. */
     public static DiffView between(String before, String after, boolean split) {
         LineDiff diff = LineDiff.between(before, CipherMask.markNew(before, after));
-        return new DiffView(diff.added(), diff.removed(), diff.lines(), split,
-                split ? diff.sideBySide() : diff.unified(), before, after);
+        return new DiffView(diff.added(), diff.removed(), diff.lines(), split, diff.shown(split), before, after);
     }
 
     /** Compares a document with a text from the editor, whose marked secrets are shown like stored ones. */

@@ -1,10 +1,7 @@
 package dev.roster.console.diff;
 
-import dev.roster.internal.CipherMask;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.springframework.web.util.HtmlUtils;
 
 /**
  * Changes that lie close together, with the lines around them.
@@ -13,11 +10,20 @@ import org.springframework.web.util.HtmlUtils;
  * @param rows from top to bottom
  */
 public record Hunk(int skippedBefore, List<Row> rows) {
-    private static final String CHIP = "<span class=\"cipher\">{cipher}***</span>";
 
-    public Hunk {
-        rows = List.copyOf(rows);
-    }
+    /**
+     * A row of the table. A side is null if the row has no line of that document.
+     *
+     * @param kind its class: {@code same}, {@code removed}, {@code added}, or {@code changed} for a pair side by side
+     */
+    record Row(String kind, @Nullable Side before, @Nullable Side after) {}
+
+    /**
+     * A line of one document, with its line feed if it has one.
+     *
+     * @param partner the line that replaces it or that it replaces; empty if there is none
+     */
+    record Side(int number, String line, String partner) {}
 
     /**
      * The rows of a table, with all text escaped. A template takes seconds for the thousands of rows that a page may have.
@@ -28,20 +34,19 @@ public record Hunk(int skippedBefore, List<Row> rows) {
     public String html(boolean split, String unended) {
         StringBuilder html = new StringBuilder();
         for (Row row : rows) {
-            boolean same = row.kind() == Row.Kind.SAME;
+            boolean same = row.kind().equals("same");
             String before = line(row.before(), same ? "span" : "del", unended);
             String after = line(row.after(), same ? "span" : "ins", unended);
             String cells = split
                     ? number(row.before()) + cell("code before", before) + number(row.after())
                             + cell("code after", after)
                     : number(row.before()) + number(row.after()) + cell("code", row.after() == null ? before : after);
-            html.append("<tr class=\"").append(row.kind().name().toLowerCase(Locale.ROOT)).append("\">").append(cells)
-                    .append("</tr>");
+            html.append("<tr class=\"").append(row.kind()).append("\">").append(cells).append("</tr>");
         }
         return html.toString();
     }
 
-    private static String number(Row.@Nullable Side side) {
+    private static String number(@Nullable Side side) {
         return cell("no", side == null ? "" : Integer.toString(side.number()));
     }
 
@@ -49,26 +54,15 @@ public record Hunk(int skippedBefore, List<Row> rows) {
         return "<td class=\"" + classes + "\">" + html + "</td>";
     }
 
-    private static String line(Row.@Nullable Side side, String element, String unended) {
+    private static String line(@Nullable Side side, String element, String unended) {
         if (side == null) {
             return "";
         }
-        StringBuilder html = new StringBuilder();
-        for (Span span : side.spans()) {
-            html.append(span.emphasised() ? "<mark>" + escaped(span.text()) + "</mark>" : withChips(span.text()));
-        }
-        if (side.endsWithoutNewline()) {
-            html.append("<small class=\"no-newline\">").append(escaped(unended)).append("</small>");
-        }
-        return "<" + element + ">" + html + "</" + element + ">";
-    }
-
-    private static String withChips(String text) {
-        return LineText.SECRET.matcher(escaped(text)).replaceAll(CHIP)
-                .replace(CHIP + CipherMask.NEW, CHIP + "<mark>" + CipherMask.NEW + "</mark>");
-    }
-
-    private static String escaped(String text) {
-        return HtmlUtils.htmlEscape(text, "UTF-8");
+        String end = side.line().endsWith("\n")
+                ? ""
+                : "<small class=\"no-newline\">" + LineText.escaped(unended) + "</small>";
+        return "<" + element + ">" + LineText.html(side.line().replace("\n", ""), side.partner().replace("\n", ""))
+                + end
+                + "</" + element + ">";
     }
 }

@@ -1,8 +1,11 @@
 package dev.roster.console.diff;
 
+import dev.roster.console.diff.ChangeFinder.Change;
+import dev.roster.console.diff.Hunk.Row;
+import dev.roster.console.diff.Hunk.Side;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
  * The difference between two documents, by lines. A line feed ends a line; a last line with one and the same line without
@@ -14,11 +17,11 @@ public final class LineDiff {
     /** Rows that a page can take without becoming slow. */
     private static final int MAX_ROWS = 4_000;
 
-    private final List<Line> before;
-    private final List<Line> after;
+    private final List<String> before;
+    private final List<String> after;
     private final List<Change> changes;
 
-    private LineDiff(List<Line> before, List<Line> after) {
+    private LineDiff(List<String> before, List<String> after) {
         this.before = before;
         this.after = after;
         this.changes = ChangeFinder.changes(before, after);
@@ -26,12 +29,7 @@ public final class LineDiff {
 
     /** Compares two documents of up to some megabytes. */
     public static LineDiff between(String before, String after) {
-        return new LineDiff(Line.of(before), Line.of(after));
-    }
-
-    /** Whether the documents are equal. */
-    public boolean isEmpty() {
-        return changes.isEmpty();
+        return new LineDiff(ChangeFinder.lines(before), ChangeFinder.lines(after));
     }
 
     /** How many lines were added. */
@@ -49,17 +47,8 @@ public final class LineDiff {
         return changes.stream().mapToInt(change -> Math.max(change.added(), change.removed())).sum();
     }
 
-    /** The rows of a table with one column of text: removed lines above the added ones. */
-    public Shown unified() {
-        return shown(false);
-    }
-
-    /** The rows of a table with two columns of text: a removed line beside the added one. */
-    public Shown sideBySide() {
-        return shown(true);
-    }
-
-    private Shown shown(boolean paired) {
+    /** @param paired whether a removed line stands beside the added one, instead of above it */
+    Shown shown(boolean paired) {
         List<Hunk> hunks = new ArrayList<>();
         boolean cut = false;
         int rows = 0;
@@ -91,11 +80,12 @@ public final class LineDiff {
         return last;
     }
 
-    /** Makes one row more than a page takes at most, which tells that the hunk is cut. */
+    /** Stops once there are more rows than a page takes, which shows that the hunk is cut. */
     private List<Row> rows(int from, int first, int last, boolean paired) {
         List<Row> rows = new ArrayList<>();
         int at = from;
-        for (Change change : changes.subList(first, last + 1)) {
+        for (int i = first; i <= last && rows.size() <= MAX_ROWS; i++) {
+            Change change = changes.get(i);
             addSame(rows, at, change.beforeFrom(), change.afterFrom() - change.beforeFrom());
             addChange(rows, change, paired);
             at = change.beforeTo();
@@ -107,35 +97,25 @@ public final class LineDiff {
 
     private void addSame(List<Row> rows, int from, int to, int shift) {
         for (int i = from; i < to && rows.size() <= MAX_ROWS; i++) {
-            rows.add(new Row(Row.Kind.SAME, side(before, i, null), side(after, i + shift, null)));
+            rows.add(new Row("same", new Side(i + 1, before.get(i), ""), new Side(i + shift + 1, before.get(i), "")));
         }
     }
 
     private void addChange(List<Row> rows, Change change, boolean paired) {
-        int pairs = Math.min(change.removed(), change.added());
-        for (int i = 0; i < change.removed() && rows.size() <= MAX_ROWS; i++) {
-            Line partner = i < pairs ? after.get(change.afterFrom() + i) : null;
-            Row.Side old = side(before, change.beforeFrom() + i, partner);
-            rows.add(paired && i < pairs
-                    ? new Row(Row.Kind.CHANGED, old, addedSide(change, i))
-                    : new Row(Row.Kind.REMOVED, old, null));
-        }
-        for (int i = paired ? pairs : 0; i < change.added() && rows.size() <= MAX_ROWS; i++) {
-            rows.add(new Row(Row.Kind.ADDED, null, addedSide(change, i)));
-        }
+        List<Side> removed = sides(before, change.beforeFrom(), change.removed(),
+                after.subList(change.afterFrom(), change.afterTo()));
+        List<Side> added = sides(after, change.afterFrom(), change.added(),
+                before.subList(change.beforeFrom(), change.beforeTo()));
+        int pairs = paired ? Math.min(removed.size(), added.size()) : 0;
+        IntStream.range(0, pairs).forEach(i -> rows.add(new Row("changed", removed.get(i), added.get(i))));
+        removed.stream().skip(pairs).forEach(side -> rows.add(new Row("removed", side, null)));
+        added.stream().skip(pairs).forEach(side -> rows.add(new Row("added", null, side)));
     }
 
-    private Row.Side addedSide(Change change, int i) {
-        return side(after, change.afterFrom() + i,
-                i < change.removed() ? before.get(change.beforeFrom() + i) : null);
-    }
-
-    private static Row.Side side(List<Line> lines, int index, @Nullable Line partner) {
-        Line line = lines.get(index);
-        List<Span> spans = partner == null
-                ? LineText.plain(line.text())
-                : LineText.against(line.text(), partner.text());
-        return new Row.Side(index + 1, spans, !line.terminated());
+    private static List<Side> sides(List<String> lines, int from, int count, List<String> partners) {
+        return IntStream.range(0, Math.min(count, MAX_ROWS + 1))
+                .mapToObj(i -> new Side(from + i + 1, lines.get(from + i), i < partners.size() ? partners.get(i) : ""))
+                .toList();
     }
 
     /**

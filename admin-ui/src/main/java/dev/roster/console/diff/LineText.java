@@ -1,39 +1,32 @@
 package dev.roster.console.diff;
 
-import java.util.ArrayList;
-import java.util.List;
+import dev.roster.internal.CipherMask;
 import java.util.regex.Pattern;
+import org.springframework.web.util.HtmlUtils;
 
 /** Turns the text of a line into what a page may show, and marks what differs within a pair of lines. */
 final class LineText {
     /** An encrypted or masked value. It is shown as one chip, so emphasis must not divide it. */
-    static final Pattern SECRET = Pattern.compile("\\{cipher}(?:rs1\\.[\\w-]{16,}+|\\*{3})");
+    private static final Pattern SECRET = Pattern.compile("\\{cipher}(?:rs1\\.[\\w-]{16,}+|\\*{3})");
+    private static final String CHIP = "<span class=\"cipher\">{cipher}***</span>";
 
     /** Emphasis helps only when enough stays the same: at least one character in this many. */
     private static final int MIN_COMMON_SHARE = 3;
 
     private LineText() {}
 
-    /** The whole line, not emphasised. */
-    static List<Span> plain(String text) {
-        return text.isEmpty() ? List.of() : List.of(new Span(visible(text), false));
-    }
-
     /** {@code text} with everything emphasised that is not in the common beginning or end with {@code other}. */
-    static List<Span> against(String text, String other) {
-        if (SECRET.matcher(text).find() || SECRET.matcher(other).find()) {
-            return plain(text);
-        }
+    static String html(String text, String other) {
         int prefix = commonPrefix(text, other);
         int suffix = commonSuffix(text, other, prefix);
-        if ((prefix + suffix) * MIN_COMMON_SHARE < Math.max(text.length(), other.length())) {
-            return plain(text);
+        int end = text.length() - suffix;
+        if (prefix == end || (prefix + suffix) * MIN_COMMON_SHARE < Math.max(text.length(), other.length())
+                || SECRET.matcher(text).find() || SECRET.matcher(other).find()) {
+            return SECRET.matcher(escaped(text)).replaceAll(CHIP).replace(CHIP + CipherMask.NEW,
+                    CHIP + "<mark>" + CipherMask.NEW + "</mark>");
         }
-        List<Span> spans = new ArrayList<>(3);
-        add(spans, text.substring(0, prefix), false);
-        add(spans, text.substring(prefix, text.length() - suffix), true);
-        add(spans, text.substring(text.length() - suffix), false);
-        return spans;
+        return escaped(text.substring(0, prefix)) + "<mark>" + escaped(text.substring(prefix, end)) + "</mark>"
+                + escaped(text.substring(end));
     }
 
     private static int commonPrefix(String text, String other) {
@@ -72,17 +65,15 @@ final class LineText {
                 || (Character.isLetterOrDigit(left) && Character.isLetterOrDigit(right));
     }
 
-    private static void add(List<Span> spans, String text, boolean emphasised) {
-        if (!text.isEmpty()) {
-            spans.add(new Span(visible(text), emphasised));
-        }
+    static String escaped(String text) {
+        return HtmlUtils.htmlEscape(visible(text), "UTF-8");
     }
 
     /**
      * Control characters as pictures (carriage return is ␍), and the characters that reorder or hide text (Unicode
      * category Cf, such as U+202E) as their code: a review must not show something else than what is published.
      */
-    static String visible(String text) {
+    private static String visible(String text) {
         if (text.chars().noneMatch(LineText::isHidden)) {
             return text;
         }

@@ -21,11 +21,12 @@ public final class OriginalLineEnds {
         if (ends.stream().distinct().count() <= 1) {
             return ends.isEmpty() ? edited : edited.replace("\n", ends.getFirst());
         }
-        List<Line> after = Line.of(edited);
+        List<String> after = ChangeFinder.lines(edited);
         int[] origins = new int[after.size()];
         int at = 0;
         int shift = 0;
-        for (Change change : ChangeFinder.changes(Line.of(LINE_END.matcher(original).replaceAll("\n")), after)) {
+        for (ChangeFinder.Change change : ChangeFinder
+                .changes(ChangeFinder.lines(LINE_END.matcher(original).replaceAll("\n")), after)) {
             for (; at < change.afterTo(); at++) {
                 origins[at] = Math.min(at + shift, change.beforeTo() - 1);
             }
@@ -36,8 +37,8 @@ public final class OriginalLineEnds {
         }
         StringBuilder restored = new StringBuilder(edited.length() + after.size());
         for (int i = 0; i < origins.length; i++) {
-            restored.append(after.get(i).text());
-            if (after.get(i).terminated()) {
+            restored.append(after.get(i).replace("\n", ""));
+            if (after.get(i).endsWith("\n")) {
                 String end = ends.get(Math.clamp(origins[i], 0, ends.size() - 1));
                 // An empty line must not turn the CR before it into CR LF.
                 boolean joins = end.equals("\n") && !restored.isEmpty()

@@ -2,11 +2,15 @@ package dev.roster.console.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.console.diff.ChangeFinder.Change;
+import dev.roster.console.diff.Hunk.Row;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,10 +21,10 @@ class LineDiffTest {
     void findsNothingBetweenEqualDocuments() {
         LineDiff diff = LineDiff.between("a: 1\nb: 2\n", "a: 1\nb: 2\n");
 
-        assertThat(diff.isEmpty()).isTrue();
-        assertThat(diff.unified().hunks()).isEmpty();
-        assertThat(diff.unified().skippedAfter()).isEqualTo(2);
-        assertThat(diff.unified().complete()).isTrue();
+        assertThat(diff.lines()).isZero();
+        assertThat(diff.shown(false).hunks()).isEmpty();
+        assertThat(diff.shown(false).skippedAfter()).isEqualTo(2);
+        assertThat(diff.shown(false).complete()).isTrue();
     }
 
     @Test
@@ -37,7 +41,7 @@ class LineDiffTest {
         String before = numbered(1, 100);
         String after = before.replace("line 10\n", "ten\n").replace("line 50\n", "fifty\n");
 
-        LineDiff.Shown shown = LineDiff.between(before, after).unified();
+        LineDiff.Shown shown = LineDiff.between(before, after).shown(false);
 
         assertThat(shown.hunks()).extracting(Hunk::skippedBefore).containsExactly(6, 33);
         assertThat(shown.skippedAfter()).isEqualTo(47);
@@ -48,7 +52,7 @@ class LineDiffTest {
         LineDiff diff = LineDiff.between(numbered(1, 20),
                 numbered(1, 20).replace("line 5\n", "x\n").replace("line 12\n", "y\n"));
 
-        assertThat(diff.unified().hunks()).hasSize(1);
+        assertThat(diff.shown(false).hunks()).hasSize(1);
     }
 
     @Test
@@ -56,7 +60,7 @@ class LineDiffTest {
         LineDiff diff = LineDiff.between("", "a\nb\n");
 
         assertThat(unified(diff)).containsExactly("+a", "+b");
-        assertThat(diff.unified().hunks().getFirst().skippedBefore()).isZero();
+        assertThat(diff.shown(false).hunks().getFirst().skippedBefore()).isZero();
     }
 
     @Test
@@ -68,10 +72,7 @@ class LineDiffTest {
     void tellsAMissingNewlineAtTheEnd() {
         LineDiff diff = LineDiff.between("a\nb\n", "a\nb");
 
-        assertThat(unified(diff)).containsExactly(" a", "-b", "+b");
-        Row added = diff.unified().hunks().getFirst().rows().getLast();
-        assertThat(added.after()).isNotNull();
-        assertThat(added.after().endsWithoutNewline()).isTrue();
+        assertThat(unified(diff)).containsExactly(" a", "-b", "+b(no end)");
     }
 
     @Test
@@ -89,35 +90,22 @@ class LineDiffTest {
     void emphasisesOnlyWhatDiffersWithinALine() {
         LineDiff diff = LineDiff.between("port: 8080 # http\n", "port: 9090 # http\n");
 
-        List<Row> rows = diff.sideBySide().hunks().getFirst().rows();
-
-        assertThat(rows).singleElement().satisfies(row -> {
-            assertThat(row.kind()).isEqualTo(Row.Kind.CHANGED);
-            assertThat(row.before()).isNotNull();
-            assertThat(row.after()).isNotNull();
-            assertThat(row.before().spans()).containsExactly(new Span("port: ", false), new Span("8080", true),
-                    new Span(" # http", false));
-            assertThat(row.after().spans()).containsExactly(new Span("port: ", false), new Span("9090", true),
-                    new Span(" # http", false));
-        });
+        assertThat(html(diff, true)).contains("<tr class=\"changed\">", "<del>port: <mark>8080</mark> # http</del>",
+                "<ins>port: <mark>9090</mark> # http</ins>");
     }
 
     @Test
     void emphasisesNothingWhenLinesHaveLittleInCommon() {
         LineDiff diff = LineDiff.between("greeting: hello\n", "completely different\n");
 
-        assertThat(diff.unified().hunks().getFirst().rows()).allSatisfy(row -> {
-            Row.Side side = row.before() == null ? row.after() : row.before();
-            assertThat(side).isNotNull();
-            assertThat(side.spans()).noneMatch(Span::emphasised);
-        });
+        assertThat(html(diff, false)).doesNotContain("<mark>");
     }
 
     @Test
     void showsAnEncryptedValueAsOneChip() {
         String secret = "{cipher}rs1.AAAA-BBBB-CCCC-DDDD-";
 
-        String html = LineDiff.between("a: " + secret + "1\n", "a: " + secret + "2\n").unified().hunks().getFirst()
+        String html = LineDiff.between("a: " + secret + "1\n", "a: " + secret + "2\n").shown(false).hunks().getFirst()
                 .html(false, "");
 
         assertThat(html).contains("<del>a: <span class=\"cipher\">{cipher}***</span></del>",
@@ -128,20 +116,15 @@ class LineDiffTest {
     void neverCutsACharacterInTwo() {
         LineDiff diff = LineDiff.between("smile \uD83D\uDE00 here\n", "smile \uD83D\uDE01 here\n");
 
-        assertThat(diff.unified().hunks().getFirst().rows()).allSatisfy(row -> {
-            Row.Side side = row.before() == null ? row.after() : row.before();
-            assertThat(side).isNotNull();
-            assertThat(side.spans()).hasSize(3)
-                    .allMatch(span -> span.text().codePoints().noneMatch(c -> c >= 0xD800 && c < 0xE000));
-        });
+        assertThat(html(diff, false)).contains("<mark>\uD83D\uDE00</mark>", "<mark>\uD83D\uDE01</mark>");
     }
 
     @Test
     void placesRemovedLinesBesideAddedOnes() {
         LineDiff diff = LineDiff.between("x\na\nb\nc\ny\n", "x\nA\ny\n");
 
-        assertThat(diff.sideBySide().hunks().getFirst().rows()).extracting(Row::kind).containsExactly(Row.Kind.SAME,
-                Row.Kind.CHANGED, Row.Kind.REMOVED, Row.Kind.REMOVED, Row.Kind.SAME);
+        assertThat(diff.shown(true).hunks().getFirst().rows()).extracting(Row::kind).containsExactly("same", "changed",
+                "removed", "removed", "same");
     }
 
     @Test
@@ -160,8 +143,8 @@ class LineDiffTest {
         LineDiff diff = LineDiff.between("", numbered(1, 10_000));
 
         assertThat(diff.added()).isEqualTo(10_000);
-        assertThat(diff.unified().hunks().stream().mapToInt(hunk -> hunk.rows().size()).sum()).isEqualTo(4_000);
-        assertThat(diff.unified().complete()).isFalse();
+        assertThat(diff.shown(false).hunks().stream().mapToInt(hunk -> hunk.rows().size()).sum()).isEqualTo(4_000);
+        assertThat(diff.shown(false).complete()).isFalse();
     }
 
     @Test
@@ -173,8 +156,26 @@ class LineDiffTest {
 
         LineDiff diff = LineDiff.between(before, after);
 
-        assertThat(diff.isEmpty()).isFalse();
-        assertThat(diff.unified().complete()).isFalse();
+        assertThat(diff.lines()).isPositive();
+        assertThat(diff.shown(false).complete()).isFalse();
+    }
+
+    @Test
+    void findsEachOfManyChangedValuesInALongDocument() {
+        String before = IntStream.range(0, 20_000).mapToObj(i -> "key" + i + ":\n  on: " + (i % 2 == 0) + "\n")
+                .collect(Collectors.joining());
+
+        assertThat(LineDiff.between(before, before.replace("true", "yes")).added()).isEqualTo(10_000);
+        assertThat(LineDiff.between(before, before.replace("true", "false")).added()).isEqualTo(10_000);
+    }
+
+    /** Without a budget, each of these takes more than 10^10 steps. */
+    @Test
+    void givesUpOnHugeDocumentsWithoutACommonOrder() {
+        List<String> lines = ChangeFinder.lines(numbered(1, 100_000));
+
+        assertThat(ChangeFinder.changes(lines, lines.reversed())).containsExactly(new Change(0, 100_000, 0, 100_000));
+        assertThat(LineDiff.between("a\n", "a\n".repeat(500_000)).added()).isEqualTo(499_999);
     }
 
     @ParameterizedTest
@@ -182,8 +183,8 @@ class LineDiffTest {
     void givesBothDocumentsBackWhateverTheyAre(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 300; round++) {
-            List<Line> before = randomLines(random);
-            List<Line> after = random.nextBoolean() ? randomLines(random) : edited(before, random);
+            List<String> before = randomLines(random);
+            List<String> after = random.nextBoolean() ? randomLines(random) : edited(before, random);
 
             List<Change> changes = ChangeFinder.changes(before, after);
 
@@ -194,26 +195,26 @@ class LineDiffTest {
 
     @Test
     void findsTheShortestChangeAmongRepeatedLines() {
-        List<Line> before = Line.of("a\nb\na\nb\na\nb\n");
-        List<Line> after = Line.of("b\na\nb\na\nb\na\n");
+        List<String> before = ChangeFinder.lines("a\nb\na\nb\na\nb\n");
+        List<String> after = ChangeFinder.lines("b\na\nb\na\nb\na\n");
 
         List<Change> changes = ChangeFinder.changes(before, after);
 
         assertThat(changes).containsExactly(new Change(0, 1, 0, 0), new Change(6, 6, 5, 6));
     }
 
-    private static List<Line> randomLines(Random random) {
+    private static List<String> randomLines(Random random) {
         int alphabet = 1 + random.nextInt(12);
-        return random.ints(random.nextInt(40), 0, alphabet).mapToObj(i -> new Line("l" + i, true))
+        return random.ints(random.nextInt(40), 0, alphabet).mapToObj(i -> "l" + i)
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private static List<Line> edited(List<Line> lines, Random random) {
-        List<Line> edited = new ArrayList<>(lines);
+    private static List<String> edited(List<String> lines, Random random) {
+        List<String> edited = new ArrayList<>(lines);
         for (int i = 0; i < 5; i++) {
             int at = random.nextInt(edited.size() + 1);
             if (random.nextBoolean() || at == edited.size()) {
-                edited.add(at, new Line("new" + random.nextInt(3), true));
+                edited.add(at, "new" + random.nextInt(3));
             } else {
                 edited.remove(at);
             }
@@ -221,8 +222,8 @@ class LineDiffTest {
         return edited;
     }
 
-    private static List<Line> applied(List<Line> before, List<Line> after, List<Change> changes) {
-        List<Line> result = new ArrayList<>();
+    private static List<String> applied(List<String> before, List<String> after, List<Change> changes) {
+        List<String> result = new ArrayList<>();
         int at = 0;
         for (Change change : changes) {
             result.addAll(before.subList(at, change.beforeFrom()));
@@ -233,17 +234,15 @@ class LineDiffTest {
         return result;
     }
 
-    private static List<String> unified(LineDiff diff) {
-        return diff.unified().hunks().stream().flatMap(hunk -> hunk.rows().stream()).map(row -> switch (row.kind()) {
-            case SAME -> " " + text(row.before());
-            case REMOVED -> "-" + text(row.before());
-            case ADDED -> "+" + text(row.after());
-            case CHANGED -> throw new AssertionError("a unified table has no pairs");
-        }).toList();
+    private static String html(LineDiff diff, boolean split) {
+        return diff.shown(split).hunks().stream().map(hunk -> hunk.html(split, "(no end)"))
+                .collect(Collectors.joining());
     }
 
-    private static String text(Row.Side side) {
-        return side.spans().stream().map(Span::text).collect(Collectors.joining());
+    private static List<String> unified(LineDiff diff) {
+        Map<String, String> signs = Map.of("span", " ", "del", "-", "ins", "+");
+        return Jsoup.parse("<table>" + html(diff, false)).select(".code > *").stream()
+                .map(line -> signs.get(line.tagName()) + line.wholeText()).toList();
     }
 
     private static String numbered(int from, int to) {
