@@ -6635,6 +6635,35 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/identity/permissions:
+    get:
+      operationId: getPermissions
+      tags: [access]
+      summary: Get what the caller may do
+      description: |
+        Any role. Roles, groups, patterns, owners, on-call duties and the limit of a token are already resolved, so a client
+        only looks up names. The console shows its actions by this response.
+      parameters:
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The permissions
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Permissions'}
+              example:
+                identity: {name: ann, role: reader, grants: [], secrets: false, secretNamespaces: []}
+                everywhere: []
+                somewhere: [read_items]
+                granted: [{namespaces: [shop], held: [{permission: read_items, general: true, names: {orders: true}, prefixes: {orders-: true}}]}]
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/sign-in-options:
     get:
       operationId: getSignInOptions
@@ -13779,6 +13808,38 @@ components:
         grants: {type: array, items: {$ref: '#/components/schemas/NamespaceGrants'}, description: What else was granted}
         secrets: {type: boolean, description: Whether the caller may read the secrets of all namespaces}
         secretNamespaces: {type: array, items: {type: string}, description: Of which namespaces the caller may read them otherwise}
+    Permission:
+      type: string
+      description: |
+        `read_all`, `edit_all` and `administer` concern a whole namespace. `undo_in_emergency` is stopping and undoing changes
+        without review, which admins and users on call may do.
+      enum: [read_all, edit_all, administer, read_services, register_instances, operate_services, read_items, edit_items,
+             undo_in_emergency, read_coordination, operate_coordination, read_keys, write_keys]
+    Permissions:
+      type: object
+      required: [identity, everywhere, somewhere, granted]
+      properties:
+        identity: {$ref: '#/components/schemas/Identity'}
+        everywhere: {type: array, items: {$ref: '#/components/schemas/Permission'}, description: Held on everything}
+        somewhere: {type: array, items: {$ref: '#/components/schemas/Permission'}, description: 'Held on anything, or by a pattern in future namespaces'}
+        granted: {type: array, items: {$ref: '#/components/schemas/NamespacePermissions'}, description: What else is held}
+    NamespacePermissions:
+      type: object
+      required: [namespaces, held]
+      properties:
+        namespaces: {type: array, items: {type: string}}
+        held: {type: array, items: {$ref: '#/components/schemas/HeldPermission'}}
+    HeldPermission:
+      type: object
+      description: |
+        A name's own entry decides, or else that of its longest prefix. Without either, the permission is not held. An
+        application that the caller cannot see has no entry, although an owned prefix does not cover its items.
+      required: [permission, general, names, prefixes]
+      properties:
+        permission: {$ref: '#/components/schemas/Permission'}
+        general: {type: boolean, description: 'Whether it also counts where no resource is named, as in lists'}
+        names: {type: object, additionalProperties: {type: boolean}}
+        prefixes: {type: object, additionalProperties: {type: boolean}, description: The empty prefix covers all}
     UserRequest:
       type: object
       additionalProperties: false

@@ -4,6 +4,7 @@ import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Group;
 import dev.roster.api.security.HolderGrants;
+import dev.roster.api.security.Permission;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
@@ -23,7 +24,7 @@ record ApplicationGrants(String holder, String namespace, List<Grant> grants, Li
 
     /** Lists the holders for an admin of the namespace, the team first. */
     static List<ApplicationGrants> list(Api api, Rights rights, String ns, String application) {
-        Map<String, List<String>> members = rights.mayEverywhere(Role.ADMIN)
+        Map<String, List<String>> members = rights.mayEverywhere(Permission.ADMINISTER)
                 ? api.all(ApiCall.get("/groups"), Group.class)
                         .collect(Collectors.toMap(group -> "group:" + group.name(), Group::members))
                 : Map.of();
@@ -37,7 +38,7 @@ record ApplicationGrants(String holder, String namespace, List<Grant> grants, Li
 
     /** Returns the user's own, without those that the server derives from owning and from being on call. */
     static List<Grant> of(Rights rights, String ns, String application) {
-        List<Grant> all = Grant.collapse(rights.atMost(Role.ADMIN, ns).grants());
+        List<Grant> all = Grant.collapse(OwnGrants.atMost(rights.identity(), Role.ADMIN, ns).grants());
         return all.stream().filter(grant -> reaches(grant, application))
                 .filter(grant -> all.stream().noneMatch(other -> implies(other, grant)))
                 .sorted(Comparator.comparing(grant -> grant.kind() != Kind.OWNER)).toList();
@@ -50,8 +51,8 @@ record ApplicationGrants(String holder, String namespace, List<Grant> grants, Li
     private static boolean reaches(Grant grant, String application) {
         return switch (grant.kind()) {
             case null -> true;
-            case SERVICES, OWNER, ON_CALL -> Rights.covers(grant.name(), application);
-            case ITEMS, ALL -> items(application).anyMatch(item -> Rights.covers(grant.name(), item));
+            case SERVICES, OWNER, ON_CALL -> OwnGrants.covers(grant.name(), application);
+            case ITEMS, ALL -> items(application).anyMatch(item -> OwnGrants.covers(grant.name(), item));
             case KEYS, KV -> false;
         };
     }

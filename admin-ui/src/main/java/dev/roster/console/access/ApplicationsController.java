@@ -6,7 +6,7 @@ import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.HolderGrants;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.api.security.Token;
 import dev.roster.client.ApiCall;
 import dev.roster.client.TokenLife;
@@ -66,7 +66,7 @@ class ApplicationsController {
     @GetMapping
     String list(@PathVariable String ns, @RequestParam(required = false) @Nullable String cursor, Rights rights,
             Api api, Model model) {
-        rights.require(Role.ADMIN, ns);
+        rights.require(Permission.ADMINISTER, ns);
         return page(ns, cursor, api, model);
     }
 
@@ -143,14 +143,14 @@ class ApplicationsController {
     /** The server lists grants, service accounts and tokens only for admins; other users see their own access. */
     private String tab(String ns, String name, Rights rights, Api api, Model model) {
         List<Grant> own = ApplicationGrants.of(rights, ns, name);
-        if (own.isEmpty() && !rights.may(Role.READER, ns, Grant.Kind.ITEMS, name)) {
-            rights.require(Role.READER, ns, Grant.Kind.SERVICES, name);
+        if (own.isEmpty() && !rights.may(Permission.READ_ITEMS, ns, name)) {
+            rights.require(Permission.READ_SERVICES, ns, name);
         }
         Overview overview = api.ask(ApiCall.get("/namespaces/{ns}/overview", ns).query("limit", MAX_FINDINGS),
                 Overview.class);
         Optional<Instant> end = Objects.requireNonNullElse(overview.tokens(), List.<ExpiringToken>of()).stream()
                 .filter(token -> token.application().equals(name)).map(ExpiringToken::expiresAt).findFirst();
-        boolean admin = rights.may(Role.ADMIN, ns);
+        boolean admin = rights.may(Permission.ADMINISTER, ns);
         if (admin) {
             model.addAttribute("held", Held.find(api, ns, "application:" + ns + ":" + name));
             List<Token> tokens = tokens(api, ns, name);
@@ -163,7 +163,7 @@ class ApplicationsController {
             model.addAttribute("tokens", tokens).addAttribute("ending", ending);
             Application present = find(api, ns, name).orElse(null);
             model.addAttribute("present", present);
-            if (present != null && present.pipeline() && rights.mayEverywhere(Role.ADMIN)) {
+            if (present != null && present.pipeline() && rights.mayEverywhere(Permission.ADMINISTER)) {
                 model.addAttribute("granted", api.list(ApiCall.get("/grants/{holder}", "application:" + ns + ":" + name)
                         .query("limit", PAGE_SIZE), HolderGrants.class));
             }

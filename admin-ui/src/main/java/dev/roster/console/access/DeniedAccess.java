@@ -4,6 +4,7 @@ import dev.roster.api.config.DeniedItems;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.Grant;
+import dev.roster.api.security.Permission;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
@@ -67,7 +68,7 @@ public record DeniedAccess(int instances, List<Item> items, @Nullable String hol
         if (reports.isEmpty()) {
             return null;
         }
-        boolean admin = rights.may(Role.ADMIN, ns);
+        boolean admin = rights.may(Permission.ADMINISTER, ns);
         List<Application> all = admin ? applications(api, ns) : List.of();
         String holder = all.stream().anyMatch(one -> one.name().equals(service))
                 ? "application:" + ns + ":" + service
@@ -75,7 +76,7 @@ public record DeniedAccess(int instances, List<Item> items, @Nullable String hol
         Map<String, Held> held = new HashMap<>();
         List<Item> items = reports.stream().flatMap(List::stream).sorted().map(text -> Item.parse(text, ns)).distinct()
                 .limit(MAX_ITEMS).map(item -> {
-                    if (holder == null || !rights.may(Role.ADMIN, item.namespace())) {
+                    if (holder == null || !rights.may(Permission.ADMINISTER, item.namespace())) {
                         return item;
                     }
                     Held present = held.computeIfAbsent(item.namespace(), where -> Held.find(api, where, holder));

@@ -3,7 +3,7 @@ package dev.roster.console.access;
 import dev.roster.api.config.DeniedItems;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.Grant;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.access.DeniedAccess.Item;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -26,7 +26,7 @@ class DeniedAccessController {
     @PostMapping("/console/ns/{ns}/applications/{application}/denied-items")
     String grant(@PathVariable String ns, @PathVariable String application, @RequestParam String items, Rights rights,
             Api api, RedirectAttributes redirect) {
-        rights.require(Role.ADMIN, ns);
+        rights.require(Permission.ADMINISTER, ns);
         List<Item> wanted = DeniedItems.in(Map.of(DeniedItems.METADATA, items)).stream()
                 .map(text -> Item.parse(text, ns)).toList();
         List<Application> all = DeniedAccess.applications(api, ns);

@@ -4,6 +4,7 @@ import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.HolderGrants;
+import dev.roster.api.security.Permission;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
@@ -49,7 +50,7 @@ class GrantsController {
             @RequestParam(defaultValue = "") String ownerOf, @RequestParam(defaultValue = "false") boolean onCall,
             Rights rights,
             Api api, Model model) {
-        rights.require(Role.ADMIN, ns);
+        rights.require(Permission.ADMINISTER, ns);
         GrantForm start = onCall ? new GrantForm("user", "", Role.EDITOR, Kind.ON_CALL, "") : GrantForm.EMPTY;
         model.addAttribute("form",
                 ownerOf.isEmpty() ? start : new GrantForm("group", "", Role.EDITOR, Kind.OWNER, ownerOf));
@@ -60,7 +61,7 @@ class GrantsController {
     String whoMay(@PathVariable String ns, @RequestParam(defaultValue = "READER") Role role,
             @RequestParam(required = false) @Nullable Kind kind, @RequestParam(defaultValue = "") String things,
             Rights rights, Api api, Model model, HttpServletResponse response) {
-        rights.require(Role.ADMIN, ns);
+        rights.require(Permission.ADMINISTER, ns);
         GrantForm question = new GrantForm("", "", role, kind, things.strip());
         model.addAttribute("question", question);
         if (kind == Kind.ALL || kind == Kind.OWNER || kind == Kind.ON_CALL
@@ -115,7 +116,7 @@ class GrantsController {
     @GetMapping("/{holder}")
     String holder(@PathVariable String ns, @PathVariable String holder, @RequestParam(defaultValue = "") String pattern,
             Rights rights, Api api, Model model) {
-        rights.require(Role.ADMIN, ns);
+        rights.require(Permission.ADMINISTER, ns);
         model.addAttribute("holder", holder);
         model.addAttribute("held", Held.find(api, where(ns, pattern), holder));
         model.addAttribute("pattern", pattern.isBlank() ? null : pattern);

@@ -3,6 +3,7 @@ package dev.roster.console.access;
 import dev.roster.api.security.Group;
 import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.HolderGrants;
+import dev.roster.api.security.Permission;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.access.SecretsChoice.Scope;
@@ -42,7 +43,7 @@ class GroupsController {
 
     @GetMapping
     String list(@RequestParam(required = false) @Nullable String cursor, Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         return page(api, cursor, model);
     }
 
@@ -70,7 +71,7 @@ class GroupsController {
 
     @GetMapping("/{name}")
     String group(@PathVariable String name, Rights rights, Api api, Model model, HttpServletResponse response) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         return page("console/access/group", name, api, model, response);
     }
 
@@ -128,7 +129,7 @@ class GroupsController {
     @GetMapping("/{name}/delete")
     String confirmDeletion(@PathVariable String name, Rights rights, Api api, Model model,
             HttpServletResponse response) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         return page("console/access/group-delete", name, api, model, response);
     }
 

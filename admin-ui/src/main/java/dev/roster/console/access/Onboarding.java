@@ -6,7 +6,7 @@ import dev.roster.api.security.Grant;
 import dev.roster.api.security.Group;
 import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.IssuedToken;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.api.security.User;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
@@ -76,7 +76,7 @@ final class Onboarding {
             if (!Shells.isNamespace(ns)) {
                 return Optional.of(new Flaw("others", "namespaces.invalid", ns));
             }
-            if (!rights.may(Role.ADMIN, ns)) {
+            if (!rights.may(Permission.ADMINISTER, ns)) {
                 return flaw("others", "admin", ns);
             }
         }
@@ -105,7 +105,7 @@ final class Onboarding {
         if (form.owners().size() > MAX_SINGLE_OWNERS) {
             return flaw("members", "many", MAX_SINGLE_OWNERS);
         }
-        if (rights.mayEverywhere(Role.ADMIN)) {
+        if (rights.mayEverywhere(Permission.ADMINISTER)) {
             Set<String> unknown = new LinkedHashSet<>(form.members());
             api.all(ApiCall.get("/users"), User.class).forEach(user -> unknown.remove(user.name()));
             if (!unknown.isEmpty()) {
@@ -139,7 +139,7 @@ final class Onboarding {
 
     /** Creates the team's group, if there is one and the user may create groups. */
     List<Step> createGroup() {
-        if (form.team().isEmpty() || !rights.mayEverywhere(Role.ADMIN)) {
+        if (form.team().isEmpty() || !rights.mayEverywhere(Permission.ADMINISTER)) {
             return List.of();
         }
         return List.of(step("group", form.team(), true, () -> {

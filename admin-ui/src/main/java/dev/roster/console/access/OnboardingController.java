@@ -4,7 +4,7 @@ import dev.roster.api.config.ConfigSummary;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.HolderGrants;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
@@ -114,11 +114,11 @@ class OnboardingController {
     private static void show(OnboardingForm form, Rights rights, Model model) {
         Shell shell = shell(model);
         String here = shell.namespace();
-        if (rights.highest() != Role.ADMIN) {
-            rights.require(Role.ADMIN, here);
+        if (!rights.mayAnywhere(Permission.ADMINISTER)) {
+            rights.require(Permission.ADMINISTER, here);
         }
         List<String> offered = Stream.concat(Stream.of(here), shell.environments().nearest(here).stream())
-                .filter(ns -> rights.may(Role.ADMIN, ns)).limit(OFFERED).toList();
+                .filter(ns -> rights.may(Permission.ADMINISTER, ns)).limit(OFFERED).toList();
         model.addAttribute("form", form).addAttribute("offered", shell.environments().inOrder(offered));
         model.addAttribute("others",
                 form.environments().stream().filter(ns -> !offered.contains(ns)).collect(Collectors.joining(", ")));

@@ -4,7 +4,7 @@ import dev.roster.api.security.Account;
 import dev.roster.api.security.Block;
 import dev.roster.api.security.BlockRequest;
 import dev.roster.api.security.ConsoleSessionInfo;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.api.security.SamePersonRule;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
@@ -42,7 +42,7 @@ class PeoplePagesController {
 
     @ModelAttribute
     void requireAdmin(Rights rights) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
     }
 
     @GetMapping

@@ -1,7 +1,7 @@
 package dev.roster.console.access;
 
+import dev.roster.api.security.Permission;
 import dev.roster.api.security.Quota;
-import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
@@ -31,7 +31,7 @@ class QuotaController {
 
     @GetMapping
     String show(@PathVariable String ns, Rights rights, Api api, Model model) {
-        rights.require(Role.ADMIN, ns);
+        rights.require(Permission.ADMINISTER, ns);
         Quota quota = api.ask(ApiCall.get("/namespaces/{ns}/quota", ns), Quota.class);
         Map<String, String> limits = new LinkedHashMap<>();
         limits.put("instances", text(quota.instances()));
@@ -76,7 +76,7 @@ class QuotaController {
 
     private static String page(Map<String, String> limits, Rights rights, Model model) {
         model.addAttribute("limits", limits);
-        model.addAttribute("changes", rights.mayEverywhere(Role.ADMIN));
+        model.addAttribute("changes", rights.mayEverywhere(Permission.ADMINISTER));
         return "console/access/quota";
     }
 }

@@ -3,7 +3,7 @@ package dev.roster.console.access;
 import dev.roster.api.deletion.RetiredApplication;
 import dev.roster.api.deletion.Retirement;
 import dev.roster.api.deletion.UndeletedApplication;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -31,7 +31,7 @@ class RetirementController {
     String page(@PathVariable String ns, @PathVariable String application,
             @RequestParam(defaultValue = "false") boolean all,
             Rights rights, Api api, Model model, HttpServletResponse response) {
-        rights.require(Role.ADMIN, ns);
+        rights.require(Permission.ADMINISTER, ns);
         List<RetiredApplication> retired = retired(api).filter(one -> one.name().equals(application)).toList();
         model.addAttribute("name", application).addAttribute("all", all).addAttribute("retired", retired);
         try {

@@ -61,7 +61,8 @@ class TokensController {
     /** A token may do at most what its maker may. */
     @ModelAttribute("roles")
     List<Role> roles(Rights rights) {
-        return Arrays.stream(Role.values()).filter(role -> role != Role.NONE && role.compareTo(rights.highest()) <= 0)
+        return Arrays.stream(Role.values())
+                .filter(role -> role != Role.NONE && role.compareTo(rights.identity().role()) <= 0)
                 .toList();
     }
 
@@ -82,7 +83,8 @@ class TokensController {
             RedirectAttributes redirect) {
         String purpose = description.strip();
         SecretsChoice choice = new SecretsChoice(secrets, namespaces.strip());
-        List<NamespaceGrants> limits = Names.in(places).stream().map(place -> rights.atMost(role, place)).toList();
+        List<NamespaceGrants> limits = Names.in(places).stream()
+                .map(place -> OwnGrants.atMost(rights.identity(), role, place)).toList();
         Flaw flaw = limits.stream().anyMatch(limit -> limit.grants().isEmpty())
                 ? Flaw.of("places", "tokens.flaw.places")
                 : choice.flaw();

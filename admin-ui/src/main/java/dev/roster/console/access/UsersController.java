@@ -2,6 +2,7 @@ package dev.roster.console.access;
 
 import dev.roster.api.security.Group;
 import dev.roster.api.security.HolderGrants;
+import dev.roster.api.security.Permission;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.User;
 import dev.roster.api.security.UserRequest;
@@ -45,7 +46,7 @@ class UsersController {
     @GetMapping
     String list(@RequestParam(required = false) @Nullable String cursor, Rights rights, Api api,
             Model model) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         return page(api, cursor, model);
     }
 
@@ -69,7 +70,7 @@ class UsersController {
     @GetMapping("/{name}")
     String user(@PathVariable String name, Rights rights, Api api, Model model,
             HttpServletResponse response) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         return userPage(name, api, model, response);
     }
 
@@ -103,7 +104,7 @@ class UsersController {
     @GetMapping("/{name}/delete")
     String confirmDeletion(@PathVariable String name, Rights rights, Api api, Model model,
             HttpServletResponse response) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         return page("console/access/user-delete", name, api, model, response);
     }
 

@@ -5,8 +5,7 @@ import dev.roster.api.registry.BulkResult;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceOverride;
 import dev.roster.api.registry.ServiceInstances;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -82,7 +81,7 @@ class ActionsController {
     String preview(@PathVariable String ns, @PathVariable String service,
             @RequestParam(name = "do", defaultValue = "") String what, Choice choice, Wish wish, Rights rights, Api api,
             Model model) {
-        rights.require(Role.EDITOR, ns, Kind.SERVICES, service);
+        rights.require(Permission.OPERATE_SERVICES, ns, service);
         Found found = find(ns, service, what, choice, api, model);
         return found == null ? "console/actions/nothing" : page(found, wish, null, api, model);
     }

@@ -4,8 +4,7 @@ import dev.roster.api.registry.FlapRules;
 import dev.roster.api.registry.ServiceDefinition;
 import dev.roster.api.registry.ServiceDefinitionRequest;
 import dev.roster.api.registry.ServiceInstances;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -37,7 +36,7 @@ class DefinitionController {
 
     @GetMapping
     String form(@PathVariable String ns, @PathVariable String service, Rights rights, Api api, Model model) {
-        rights.require(Role.EDITOR, ns, Kind.SERVICES, service);
+        rights.require(Permission.OPERATE_SERVICES, ns, service);
         ServiceDefinition stored = Services.find(ns, service, api).map(ServiceInstances::definition).orElse(null);
         Fields fields = new Fields(Map.of());
         if (stored != null) {

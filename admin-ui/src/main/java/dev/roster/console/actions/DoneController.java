@@ -1,8 +1,7 @@
 package dev.roster.console.actions;
 
 import dev.roster.api.registry.Instance;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.services.Followers;
 import dev.roster.console.services.InstanceRow;
@@ -26,7 +25,7 @@ class DoneController {
             @RequestParam(name = "do", defaultValue = "") String what, @RequestParam(defaultValue = "") String at,
             @RequestParam(defaultValue = "0") long revision, @RequestParam(defaultValue = "0") int count, Rights rights,
             Api api, Model model, RedirectAttributes redirect) {
-        rights.require(Role.READER, ns, Kind.SERVICES, service);
+        rights.require(Permission.READ_SERVICES, ns, service);
         Decision decision = Decision.of(what).filter(Decision::lasts).orElse(null);
         if (decision == null) {
             redirect.addAttribute("ns", ns).addAttribute("service", service);
@@ -42,7 +41,7 @@ class DoneController {
         model.addAttribute("rows", left.stream().limit(MAX_ROWS).map(InstanceRow::new).toList());
         model.addAttribute("word", left.isEmpty() ? null : left.getFirst().override());
         model.addAttribute("followers", Followers.of(ns, service, revision, api));
-        model.addAttribute("edits", rights.may(Role.EDITOR, ns, Kind.SERVICES, service));
+        model.addAttribute("edits", rights.may(Permission.OPERATE_SERVICES, ns, service));
         return "console/actions/done";
     }
 }

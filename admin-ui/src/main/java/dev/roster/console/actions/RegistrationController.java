@@ -2,8 +2,7 @@ package dev.roster.console.actions;
 
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceRegistration;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -32,7 +31,7 @@ class RegistrationController {
     @GetMapping
     String form(@PathVariable String ns, @RequestParam(defaultValue = "") String service,
             @RequestParam(defaultValue = "") String id, Rights rights, Api api, Model model) {
-        rights.require(Role.APPLICATION, ns, Kind.SERVICES, service);
+        rights.require(Permission.REGISTER_INSTANCES, ns, service);
         Instance stored = find(ns, service, id, api);
         RegistrationForm form = stored == null
                 ? new RegistrationForm(new Fields(Map.of("service", service, "id", id)))

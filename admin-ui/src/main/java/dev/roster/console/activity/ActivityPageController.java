@@ -1,7 +1,7 @@
 package dev.roster.console.activity;
 
 import dev.roster.api.overview.Activity;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Address;
@@ -45,7 +45,7 @@ class ActivityPageController {
         model.addAttribute("page", page).addAttribute("rows",
                 page.entries().stream().map(entry -> rows.of(entry, rights, ns, app)).toList());
         model.addAttribute("requests", app == null ? null : RequestsCard.of(api, rights, ns, app, range));
-        model.addAttribute("restores", app == null ? rights.may(Role.EDITOR, ns) : rights.mayUndo(ns, app));
+        model.addAttribute("restores", app == null ? rights.may(Permission.EDIT_ALL, ns) : rights.mayUndo(ns, app));
         return "console/activity/activity";
     }
 }

@@ -131,7 +131,7 @@ public class ActivityRows {
         ChangeSetSummary set = entry.changeSet();
         List<String> together = set == null ? null : set.items();
         if (set != null && together != null && together.size() > 1
-                && together.stream().allMatch(item -> rights.mayUndo(ns, item))) {
+                && rights.mayUndo(ns, together.toArray(String[]::new))) {
             undo = undo.with("changeSet", set.id());
         }
         return detailed(entry, link, text("lately.version." + version.action(), version.version()),

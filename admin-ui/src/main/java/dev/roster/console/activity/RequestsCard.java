@@ -5,8 +5,7 @@ import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.ActivityEntry;
 import dev.roster.api.overview.RequestChart;
 import dev.roster.api.overview.RequestCharts;
-import dev.roster.api.security.Grant;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.canary.CallChart;
 import dev.roster.console.gateway.Api;
@@ -35,7 +34,7 @@ public record RequestsCard(RequestChart chart, boolean hour, List<Mark> marks, b
     /** Returns null if the user may not read the service. */
     public static @Nullable RequestsCard of(Api api, Rights rights, String namespace, String application,
             String range) {
-        if (!rights.may(Role.READER, namespace, Grant.Kind.SERVICES, application)) {
+        if (!rights.may(Permission.READ_SERVICES, namespace, application)) {
             return null;
         }
         RequestCharts charts = api.ask(

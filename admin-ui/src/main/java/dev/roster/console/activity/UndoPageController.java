@@ -7,7 +7,7 @@ import dev.roster.api.config.UndoResult;
 import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.RecentChange;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.editor.Impact;
@@ -67,7 +67,7 @@ class UndoPageController {
         List<RefusedException> refusals = new ArrayList<>();
         Optional<UndoResult> regular = attempt(api, ns, form, true, null, refusals);
         Optional<UndoResult> urgent = regular.map(UndoResult::review).orElse(true)
-                && (rights.may(Role.ADMIN, ns) || rights.isOnCall(ns))
+                && rights.maySome(Permission.UNDO_IN_EMERGENCY, ns)
                         ? attempt(api, ns, form, true, "Preview", refusals)
                         : Optional.empty();
         model.addAttribute("regular", regular.orElse(null)).addAttribute("urgent", urgent.isPresent());

@@ -3,7 +3,7 @@ package dev.roster.console.audit;
 import dev.roster.api.Page;
 import dev.roster.api.security.AuditRecord;
 import dev.roster.api.security.AuditVerification;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -58,7 +58,7 @@ class AuditController {
     @GetMapping
     String timeline(AuditFilter filter, @RequestParam(required = false) @Nullable String cursor, Rights rights, Api api,
             ConsoleSession session, Locale locale, Model model, RedirectAttributes redirect) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         List<AuditRecord> entries = new ArrayList<>();
         ApiCall call = filter.call(moments);
         String next = cursor;

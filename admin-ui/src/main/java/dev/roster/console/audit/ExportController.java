@@ -3,7 +3,7 @@ package dev.roster.console.audit;
 import dev.roster.api.Page;
 import dev.roster.api.security.AuditRecord;
 import dev.roster.api.security.AuditRecordChange;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Download;
@@ -53,7 +53,7 @@ class ExportController {
 
     @GetMapping("/console/audit/export")
     void export(AuditFilter filter, Rights rights, Api api, HttpServletResponse response) throws IOException {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         ApiCall call = filter.call(moments).query("limit", READ_AT_ONCE);
         String name = "roster-audit-" + LocalDate.ofInstant(moments.now(), moments.zone()) + ".xlsx";
         Download.send(response, name, TextSheet.MEDIA_TYPE, out -> {

@@ -5,8 +5,7 @@ import dev.roster.api.canary.CanaryStatus;
 import dev.roster.api.canary.ServiceCalls;
 import dev.roster.api.canary.ServiceCalls.VersionCalls;
 import dev.roster.api.config.PublishRules;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.session.Rights;
@@ -34,12 +33,13 @@ public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary, boole
         ServiceCalls calls = api.ask(ApiCall.get(API_PATH + "/calls", ns, service), ServiceCalls.class);
         CanaryStatus canary = api.find(ApiCall.get(API_PATH + "/canary", ns, service), CanaryStatus.class, "not-found")
                 .orElse(null);
-        boolean edits = rights.may(Role.EDITOR, ns, Kind.ITEMS, RoutingRules.itemName(service));
+        boolean edits = rights.may(Permission.EDIT_ITEMS, ns, RoutingRules.itemName(service));
         return canary == null && calls.versions().isEmpty()
                 ? null
-                : new CallsCard(calls, canary, edits, canary != null && edits && (rights.may(Role.ADMIN, ns) || !api
-                        .ask(ApiCall.get("/namespaces/{namespace}/publish-rules", ns), PublishRules.class)
-                        .reviewRequired()));
+                : new CallsCard(calls, canary, edits,
+                        canary != null && edits && (rights.may(Permission.ADMINISTER, ns) || !api
+                                .ask(ApiCall.get("/namespaces/{namespace}/publish-rules", ns), PublishRules.class)
+                                .reviewRequired()));
     }
 
     /** Returns the versions; the canary comes first, so that it is always drawn. */

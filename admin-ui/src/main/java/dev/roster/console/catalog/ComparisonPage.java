@@ -6,8 +6,7 @@ import dev.roster.api.config.PromotionComparison;
 import dev.roster.api.config.PromotionObstacle;
 import dev.roster.api.config.PropertyMark;
 import dev.roster.api.config.PropertyOrigin;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Address;
@@ -97,7 +96,7 @@ final class ComparisonPage {
     }
 
     private static boolean mayChange(PropertyMark mark, Rights rights) {
-        return rights.may(Role.EDITOR, mark.namespace(), Kind.ITEMS, mark.item());
+        return rights.may(Permission.EDIT_ITEMS, mark.namespace(), mark.item());
     }
 
     /** Adds everything to the model, and returns the name of the view. */
@@ -105,7 +104,7 @@ final class ComparisonPage {
             HttpServletResponse response) {
         model.addAttribute("applications", Targets.applications(new Catalog(api, ns)));
         List<String> others = shell.environments().nearest(ns).stream()
-                .filter(other -> shell.rights().maySome(Role.READER, other, Kind.ITEMS)).toList();
+                .filter(other -> shell.rights().maySome(Permission.READ_ITEMS, other)).toList();
         List<String> near = others.stream().limit(MAX_NEAR).toList();
         String application = form.here().value("application");
         String to = form.here().value("to");
@@ -146,7 +145,7 @@ final class ComparisonPage {
         model.addAttribute("sides", sides).addAttribute("comparison", comparison).addAttribute("counts", counts);
         model.addAttribute("slice", sides.hasApplication() ? properties : items).addAttribute("items", items.items());
         model.addAttribute("rows", properties.items().stream().map(one -> row(sides, one, rights)).toList());
-        model.addAttribute("edits", rights.maySome(Role.EDITOR, sides.right().namespace(), Kind.ITEMS));
+        model.addAttribute("edits", rights.maySome(Permission.EDIT_ITEMS, sides.right().namespace()));
         model.addAttribute("withSecrets", shown.stream().anyMatch(one -> one.obstacle() == PromotionObstacle.SECRET));
         model.addAttribute("promotable", promotable).addAttribute("selectable",
                 shown.stream().anyMatch(one -> Boolean.TRUE.equals(one.selectable()))

@@ -2,8 +2,7 @@ package dev.roster.console.catalog;
 
 import dev.roster.api.config.ConfigDetails;
 import dev.roster.api.config.ConfigDetailsRequest;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -51,7 +50,7 @@ class DetailsController {
 
     @GetMapping
     String show(@PathVariable String ns, @PathVariable String item, Rights rights, Api api, Model model) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, item);
+        rights.require(Permission.EDIT_ITEMS, ns, item);
         model.addAttribute("name", item).addAttribute("form", Form.of(new Catalog(api, ns).details(item)));
         return PAGE;
     }

@@ -6,8 +6,7 @@ import dev.roster.api.config.ChangeSetActionRequest.Action;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.secrets.NamedSecret;
 import dev.roster.api.secrets.ProposedSecret;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.editor.Impact;
 import dev.roster.console.gateway.Api;
@@ -65,15 +64,15 @@ class ChangeSetController {
         ChangeSet set = api.ask(ApiCall.get(SET, ns, id), ChangeSet.class);
         List<Draft> drafts = Draft.of(set, api);
         Slice<DraftView> views = DraftView.page(set, drafts, from, api);
-        boolean edits = rights.maySome(Role.EDITOR, ns, Kind.ITEMS)
-                && drafts.stream().allMatch(draft -> rights.may(Role.EDITOR, ns, Kind.ITEMS, draft.name()));
+        boolean edits = rights.maySome(Permission.EDIT_ITEMS, ns)
+                && drafts.stream().allMatch(draft -> rights.may(Permission.EDIT_ITEMS, ns, draft.name()));
         ProposedSecret secret = set.secret();
         boolean outdated = secret != null
                 && api.all(ApiCall.get("/namespaces/{namespace}/secrets", ns), NamedSecret.class)
                         .anyMatch(one -> one.path().equals(secret.path()) && one.number() != secret.baseNumber());
         Progress progress = new Progress(set, Progress.rules(ns, api), drafts, outdated,
                 views.items().stream().filter(view -> !view.check().publishable()).count(), user.name(), edits,
-                rights.may(Role.ADMIN, ns));
+                rights.may(Permission.ADMINISTER, ns));
         model.addAttribute("set", set).addAttribute("progress", progress).addAttribute("views", views);
         model.addAttribute("question", progress.offers(step, item) ? step : null).addAttribute("item", item);
         model.addAttribute("impact", progress.finished() ? Impact.NONE : DraftView.impact(set, drafts, api));

@@ -4,8 +4,7 @@ import dev.roster.api.Page;
 import dev.roster.api.config.ConfigHit;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.EditedText;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -81,7 +80,7 @@ record Occurrences(List<Item> items, int similar, List<String> rejected, @Nullab
                 similar++;
             } else {
                 items.add(
-                        new Item(name, item.version(), rights.may(Role.EDITOR, documents.ns(), Kind.ITEMS, name),
+                        new Item(name, item.version(), rights.may(Permission.EDIT_ITEMS, documents.ns(), name),
                                 edited));
             }
             last = name;

@@ -5,8 +5,7 @@ import dev.roster.api.config.GrayActionRequest;
 import dev.roster.api.config.GrayActionRequest.Action;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemClients;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.delivery.PropertyTable;
 import dev.roster.console.diff.DiffView;
@@ -58,7 +57,7 @@ class ReleaseController {
                 .orElse(null));
         model.addAttribute("others", api.list(ApiCall.get(ITEM + "/gray-releases", ns, item), GrayRelease.class).items()
                 .stream().filter(other -> other.version() != version).toList());
-        boolean acts = view.active() && rights.may(Role.EDITOR, ns, Kind.ITEMS, item);
+        boolean acts = view.active() && rights.may(Permission.EDIT_ITEMS, ns, item);
         model.addAttribute("release", release).addAttribute("view", view).addAttribute("acts", acts);
         model.addAttribute("question", acts && Set.of("promote", "abort").contains(step) ? step : null);
         return "console/changes/release";

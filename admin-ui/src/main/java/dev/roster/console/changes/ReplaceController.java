@@ -6,8 +6,7 @@ import dev.roster.api.config.ChangeSetRequest;
 import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.DraftRequest;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.editor.Impact;
 import dev.roster.console.gateway.Api;
@@ -58,7 +57,7 @@ class ReplaceController {
 
     @GetMapping
     String preview(@PathVariable String ns, Wish wish, Rights rights, Api api, Model model) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        rights.require(Permission.EDIT_ITEMS, ns, "");
         Replacement replacement = wish.replacement();
         model.addAttribute("changing", !replacement.with().equals(replacement.value()));
         if (replacement.valid()) {
@@ -82,7 +81,7 @@ class ReplaceController {
     String draft(@PathVariable String ns, Wish wish, @RequestParam(name = "item", defaultValue = "") List<String> items,
             @RequestParam(defaultValue = "") String title, Rights rights, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        rights.require(Permission.EDIT_ITEMS, ns, "");
         try {
             Map<String, DraftRequest> drafts = drafts(ns, wish.replacement(), items, api);
             if (!drafts.isEmpty()) {

@@ -6,7 +6,7 @@ import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.LeaseStatus;
 import dev.roster.api.security.AuditRecord;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.GatewayException;
@@ -55,13 +55,13 @@ class ClusterController {
 
     @GetMapping
     String show(@RequestParam(defaultValue = "") String backups, Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Role.READER);
+        rights.requireEverywhere(Permission.READ_ALL);
         ClusterStatus cluster = api.ask(ApiCall.get("/cluster"), ClusterStatus.class);
         List<MemberRow> rows = MemberRow.of(cluster,
                 api.ask(ApiCall.get("/cluster/usage"), ClusterUsage.class).members());
         Quorum quorum = Quorum.of(cluster.members());
         boolean led = cluster.leader() != null && quorum.spare() >= 0;
-        boolean admin = rights.mayEverywhere(Role.ADMIN);
+        boolean admin = rights.mayEverywhere(Permission.ADMINISTER);
         KeptBackups kept = admin ? keptBackups(api, backups.equals("all")) : null;
         model.addAttribute("cluster", cluster).addAttribute("quorum", quorum).addAttribute("rows", rows)
                 .addAttribute("led", led).addAttribute("admin", admin)
@@ -74,7 +74,7 @@ class ClusterController {
 
     @GetMapping("/backup")
     void backUp(Rights rights, Api api, HttpServletResponse response) throws IOException {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         Download.send(response, "roster-" + FILE_TIME.format(moments.now()) + ".backup",
                 MediaType.APPLICATION_OCTET_STREAM_VALUE, out -> api.download(ApiCall.get("/cluster/backup"), out));
     }
@@ -88,7 +88,7 @@ class ClusterController {
 
     @GetMapping("/leases")
     String previewRelease(Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         model.addAttribute("leases", api.ask(LEASES, LeaseStatus.class));
         return "console/cluster/leases";
     }

@@ -1,7 +1,7 @@
 package dev.roster.console.cluster;
 
 import dev.roster.api.cluster.ClusterStatus;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -22,7 +22,7 @@ class FinalizeController {
 
     @GetMapping
     String preview(Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         model.addAttribute("pending",
                 Boolean.FALSE.equals(api.ask(ApiCall.get("/cluster"), ClusterStatus.class).finalized()));
         return "console/cluster/finalize";

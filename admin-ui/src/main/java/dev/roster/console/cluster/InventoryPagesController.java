@@ -2,7 +2,7 @@ package dev.roster.console.cluster;
 
 import dev.roster.api.cluster.AgentListing;
 import dev.roster.api.cluster.ProtocolListing;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Slice;
@@ -23,7 +23,7 @@ class InventoryPagesController {
     @GetMapping("/console/protocols")
     String protocols(@RequestParam(defaultValue = "") String protocol, @RequestParam(defaultValue = "") String q,
             @RequestParam(defaultValue = "0") int from, Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Role.READER);
+        rights.requireEverywhere(Permission.READ_ALL);
         ApiCall call = ApiCall.get("/protocols").query("protocol", protocol).query("contains", q).query("limit",
                 Slice.ROWS);
         addPage(model, from, offset -> api.ask(call.query("offset", offset), ProtocolListing.class),
@@ -35,7 +35,7 @@ class InventoryPagesController {
     @GetMapping("/console/agents")
     String agents(@RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "0") int from, Rights rights,
             Api api, Model model) {
-        rights.requireEverywhere(Role.READER);
+        rights.requireEverywhere(Permission.READ_ALL);
         ApiCall call = ApiCall.get("/agents").query("contains", q).query("limit", Slice.ROWS);
         addPage(model, from, offset -> api.ask(call.query("offset", offset), AgentListing.class),
                 AgentListing::total, AgentListing::agents);

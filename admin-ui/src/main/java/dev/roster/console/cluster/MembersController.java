@@ -1,7 +1,7 @@
 package dev.roster.console.cluster;
 
 import dev.roster.api.cluster.ClusterStatus;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -31,7 +31,7 @@ class MembersController {
     @GetMapping
     String preview(@RequestParam(name = "do", defaultValue = "") String what,
             @RequestParam(defaultValue = "") String member, Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         MemberChange change = MemberChange.of(what).orElse(null);
         if (change == null) {
             return BACK;

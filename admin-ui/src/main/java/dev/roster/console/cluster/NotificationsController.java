@@ -3,7 +3,7 @@ package dev.roster.console.cluster;
 import dev.roster.api.cluster.NotificationStatus;
 import dev.roster.api.cluster.NotificationTest;
 import dev.roster.api.cluster.NotificationTestResult;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
@@ -28,7 +28,7 @@ class NotificationsController {
 
     @GetMapping
     String show(Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         model.addAttribute("status", api.ask(ApiCall.get("/cluster/notifications"), NotificationStatus.class));
         return "console/cluster/notifications";
     }

@@ -3,7 +3,7 @@ package dev.roster.console.cluster;
 import dev.roster.api.config.ConfigHistoryPolicy;
 import dev.roster.api.config.HistoryPurge;
 import dev.roster.api.config.PurgedVersions;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
@@ -35,7 +35,7 @@ class PurgePageController {
     String preview(@PathVariable String ns, @RequestParam(defaultValue = "false") boolean deleted, Rights rights,
             Api api,
             Model model) {
-        rights.require(Role.ADMIN, ns);
+        rights.require(Permission.ADMINISTER, ns);
         HistoryPurge preview = preview(ns, deleted, api);
         model.addAttribute("policy",
                 api.ask(ApiCall.get("/namespaces/{namespace}/history-policy", ns), ConfigHistoryPolicy.class));

@@ -3,7 +3,7 @@ package dev.roster.console.cluster;
 import dev.roster.api.cluster.BackupContents;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.RestoreResult;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -52,14 +52,14 @@ class RestoreController {
 
     @GetMapping
     String show(Rights rights) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         return VIEW;
     }
 
     @PostMapping("/file")
     String inspect(Rights rights, ConsoleUser user, Api api, HttpServletRequest request, HttpServletResponse response,
             Model model) throws IOException {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         return receive(request, response, model, upload -> describe(upload, user, api, model));
     }
 
@@ -68,7 +68,7 @@ class RestoreController {
     String restore(@RequestParam(defaultValue = "") String seen, Rights rights, ConsoleUser user, Api api,
             HttpServletRequest request, HttpServletResponse response, Model model, RedirectAttributes redirect)
             throws IOException {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         return receive(request, response, model, upload -> {
             if (!upload.sha256().equals(seen)) {
                 response.setStatus(409);

@@ -2,7 +2,7 @@ package dev.roster.console.cluster;
 
 import dev.roster.api.cluster.ClusterSpace;
 import dev.roster.api.cluster.SpaceUse;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Shell;
@@ -26,7 +26,7 @@ class SpacePageController {
 
     @GetMapping("/console/cluster/space")
     String show(@ModelAttribute("shell") Shell shell, Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Role.READER);
+        rights.requireEverywhere(Permission.READ_ALL);
         ClusterSpace space = api.ask(ApiCall.get("/cluster/space"), ClusterSpace.class);
         model.addAttribute("space", space).addAttribute("level",
                 Level.of(space.bytes(), space.maxBytes(), Level::bytes));
@@ -45,7 +45,7 @@ class SpacePageController {
             String namespace = use.namespace();
             boolean hasHistory = use.historyBytes() > 0;
             return new Row(use, Level.bytes(use.bytes()), hasHistory ? Level.bytes(use.historyBytes()) : "–",
-                    hasHistory && namespace != null && rights.may(Role.ADMIN, namespace));
+                    hasHistory && namespace != null && rights.may(Permission.ADMINISTER, namespace));
         }).toList());
     }
 }

@@ -5,8 +5,7 @@ import dev.roster.api.coordination.ClaimSummary;
 import dev.roster.api.coordination.CoordinationSession;
 import dev.roster.api.coordination.Counter;
 import dev.roster.api.coordination.QueueState;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.layout.Slice;
@@ -54,7 +53,7 @@ class CoordinationController {
     String list(@PathVariable String ns, @RequestParam(defaultValue = "") String show,
             @RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "1") int page, Rights rights,
             Api api, Model model) {
-        rights.require(Role.READER, ns, Kind.KEYS, "");
+        rights.require(Permission.READ_COORDINATION, ns, "");
         KeyRights may = new KeyRights(rights, ns);
         List<Section> sections = Stream.of(Topic.values()).filter(topic -> topic != Topic.SESSIONS || may.seeSessions())
                 .map(topic -> section(topic, ns, q.strip(), topic.key().equals(show), page, api)).toList();

@@ -6,8 +6,7 @@ import dev.roster.api.coordination.ClaimSummary;
 import dev.roster.api.coordination.CoordinationSession;
 import dev.roster.api.coordination.Counter;
 import dev.roster.api.coordination.QueueState;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
@@ -39,7 +38,7 @@ class InterventionController {
     String endClaim(@PathVariable String ns, @PathVariable String topic, @PathVariable String name,
             @PathVariable String claim, Rights rights, Api api, ServletWebRequest web, Model model,
             RedirectAttributes redirect) {
-        rights.require(Role.EDITOR, ns, Kind.KEYS, name);
+        rights.require(Permission.OPERATE_COORDINATION, ns, name);
         Topic kind = Topic.of(topic, Topic.CLAIMED);
         Optional<Question> question = api
                 .find(ApiCall.get(kind.resource(), ns, name), ClaimQueue.class, "semaphore-not-found")
@@ -50,7 +49,7 @@ class InterventionController {
     @RequestMapping("/barriers/{name}/arrivals/{arrival}")
     String sendAway(@PathVariable String ns, @PathVariable String name, @PathVariable String arrival, Rights rights,
             Api api, ServletWebRequest web, Model model, RedirectAttributes redirect) {
-        rights.require(Role.EDITOR, ns, Kind.KEYS, name);
+        rights.require(Permission.OPERATE_COORDINATION, ns, name);
         Optional<Question> question = api
                 .find(ApiCall.get(Topic.BARRIERS.resource(), ns, name), Barrier.class, "barrier-not-found")
                 .flatMap(barrier -> Question.ofArrival(barrier, arrival));
@@ -60,7 +59,7 @@ class InterventionController {
     @RequestMapping("/sessions/{id}/end")
     String endSession(@PathVariable String ns, @PathVariable String id, Rights rights, Api api, ServletWebRequest web,
             Model model, RedirectAttributes redirect) {
-        rights.require(Role.EDITOR, ns, Kind.KEYS, KeyRights.ALL);
+        rights.require(Permission.OPERATE_COORDINATION, ns);
         Optional<Question> question = Listing
                 .read(api, ns, Topic.SESSIONS, CoordinationSession.class, null, Listing.MOST)
                 .things().stream().filter(session -> session.id().equals(id)).findFirst()
@@ -72,7 +71,7 @@ class InterventionController {
     String remove(@PathVariable String ns, @PathVariable String topic, @PathVariable String name, Rights rights,
             Api api,
             ServletWebRequest web, Model model, RedirectAttributes redirect) {
-        rights.require(Role.EDITOR, ns, Kind.KEYS, name);
+        rights.require(Permission.OPERATE_COORDINATION, ns, name);
         Topic kind = Topic.of(topic, REMOVABLE);
         ApiCall call = ApiCall.get(kind.resource(), ns, name);
         long amount = switch (kind) {

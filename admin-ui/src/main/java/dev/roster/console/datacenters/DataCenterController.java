@@ -3,7 +3,7 @@ package dev.roster.console.datacenters;
 import dev.roster.api.federation.DataCenterLink;
 import dev.roster.api.federation.DataCenters;
 import dev.roster.api.federation.FollowedDataCenter;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.session.Rights;
@@ -19,7 +19,7 @@ class DataCenterController {
 
     @GetMapping("/console/datacenters")
     String show(Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Role.READER);
+        rights.requireEverywhere(Permission.READ_ALL);
         DataCenters centers = api.ask(ApiCall.get("/datacenters"), DataCenters.class);
         List<DataCenterLink> followed = centers.follows().stream().map(FollowedDataCenter::link).toList();
         List<DataCenterLink> links = Stream.concat(followed.stream(), centers.followers().stream()).toList();

@@ -1,8 +1,7 @@
 package dev.roster.console.editor;
 
 import dev.roster.api.config.ConfigChangeRequest.Action;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.GatewayException;
 import dev.roster.console.session.Rights;
@@ -55,7 +54,7 @@ class EditorController {
             @RequestParam(defaultValue = "0") long set, @RequestParam(required = false) @Nullable Way way,
             Rights rights, Api api) {
         String named = (item.isEmpty() ? name : item).strip();
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, named);
+        rights.require(Permission.EDIT_ITEMS, ns, named);
         Item edited = new Item(api, ns, item.strip());
         Situation situation = Situation.of(edited, set);
         Optional<EditForm> begun = Optional.empty();
@@ -151,11 +150,11 @@ class EditorController {
     }
 
     private static @Nullable EditFlaw flawOfName(String ns, EditForm form, Rights rights) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        rights.require(Permission.EDIT_ITEMS, ns, "");
         if (form.name().isEmpty()) {
             return EditFlaw.of("name", "editor.flaw.name");
         }
-        return rights.may(Role.EDITOR, ns, Kind.ITEMS, form.name())
+        return rights.may(Permission.EDIT_ITEMS, ns, form.name())
                 ? null
                 : new EditFlaw(403, "name", "editor.flaw.right", null, null, null);
     }

@@ -6,8 +6,7 @@ import dev.roster.api.config.ConfigChangeRequest.Action;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.registry.Instance;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.delivery.States;
 import dev.roster.console.diff.DiffView;
@@ -44,7 +43,7 @@ class StepsController {
     @GetMapping
     ModelAndView ofChangeSet(@PathVariable String ns, @RequestParam String item, @RequestParam long set, Rights rights,
             Api api, RedirectAttributes redirect) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, item);
+        rights.require(Permission.EDIT_ITEMS, ns, item);
         Item released = new Item(api, ns, item);
         Situation situation = Situation.of(released, set);
         EditForm form = canBegin(situation) ? released.findDraft(set).orElse(null) : null;
@@ -59,7 +58,7 @@ class StepsController {
     ModelAndView start(@PathVariable String ns, EditForm form, NextStep step,
             @RequestParam(defaultValue = "") String compared, @RequestParam Map<String, String> fields, Rights rights,
             Api api, RedirectAttributes redirect) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, form.name());
+        rights.require(Permission.EDIT_ITEMS, ns, form.name());
         Item item = new Item(api, ns, form.name());
         Steps steps = Steps.of(fields);
         ModelAndView again = page(form, step, compared, steps);

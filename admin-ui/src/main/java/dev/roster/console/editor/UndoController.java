@@ -1,8 +1,7 @@
 package dev.roster.console.editor;
 
 import dev.roster.api.config.ConfigChangeRequest.Action;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.session.Rights;
@@ -99,7 +98,7 @@ class UndoController {
     }
 
     private static Item editable(Api api, String ns, String name, Rights rights) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, name);
+        rights.require(Permission.EDIT_ITEMS, ns, name);
         return new Item(api, ns, name);
     }
 }

@@ -3,7 +3,7 @@ package dev.roster.console.environments;
 import dev.roster.api.environment.Environment;
 import dev.roster.api.environment.Environment.Extra;
 import dev.roster.api.environment.EnvironmentSettings;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.layout.Forms;
 import dev.roster.console.session.Rights;
 import java.time.Duration;
@@ -41,7 +41,8 @@ record EnvironmentForm(@Nullable String name, @Nullable Integer order, @Nullable
     /** Only a global admin's form has the checkbox for production. */
     EnvironmentSettings settings(Rights rights) {
         return new EnvironmentSettings(order,
-                rights.mayEverywhere(Role.ADMIN) ? Boolean.valueOf(Boolean.TRUE.equals(production)) : null, ttl(),
+                rights.mayEverywhere(Permission.ADMINISTER) ? Boolean.valueOf(Boolean.TRUE.equals(production)) : null,
+                ttl(),
                 ticked());
     }
 }

@@ -5,7 +5,7 @@ import dev.roster.api.environment.Environment;
 import dev.roster.api.environment.Environment.Extra;
 import dev.roster.api.environment.EnvironmentCopy;
 import dev.roster.api.environment.EnvironmentCopyRequest;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -46,8 +46,8 @@ class EnvironmentPagesController {
 
     @GetMapping("/new")
     String createForm(@ModelAttribute("form") EnvironmentForm form, Rights rights, Api api, Model model) {
-        if (rights.highest() != Role.ADMIN) {
-            rights.requireEverywhere(Role.ADMIN);
+        if (!rights.mayAnywhere(Permission.ADMINISTER)) {
+            rights.requireEverywhere(Permission.ADMINISTER);
         }
         model.addAttribute("former", deleted(api, form.name()).orElse(null));
         return VIEWS + "new";
@@ -66,7 +66,7 @@ class EnvironmentPagesController {
 
     @GetMapping("/{environment}/copy")
     String copyForm(@PathVariable String environment, Rights rights, Api api, Model model) {
-        rights.require(Role.READER, environment);
+        rights.require(Permission.READ_ALL, environment);
         show(environment, api, model);
         return VIEWS + "copy";
     }
@@ -88,7 +88,7 @@ class EnvironmentPagesController {
 
     @GetMapping("/{environment}/settings")
     String settings(@PathVariable String environment, Rights rights, Api api, Model model) {
-        rights.require(Role.ADMIN, environment);
+        rights.require(Permission.ADMINISTER, environment);
         show(environment, api, model);
         return VIEWS + "settings";
     }

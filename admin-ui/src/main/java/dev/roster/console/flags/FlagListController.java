@@ -2,8 +2,7 @@ package dev.roster.console.flags;
 
 import dev.roster.api.flags.FeatureFlag;
 import dev.roster.api.flags.FeatureFlags;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.client.flags.FlagSet;
 import dev.roster.console.gateway.Api;
@@ -48,7 +47,7 @@ class FlagListController {
         Map<List<String>, Optional<StoredSet>> read = new HashMap<>();
         BiFunction<String, String, Optional<StoredSet>> sets = (where, name) -> read
                 .computeIfAbsent(List.of(where, name), _ -> StoredSet.ifVisible(api, rights, where, name));
-        boolean closed = !set.isEmpty() && !rights.may(Role.READER, ns, Kind.ITEMS, FlagSet.ITEM_PREFIX + set);
+        boolean closed = !set.isEmpty() && !rights.may(Permission.READ_ITEMS, ns, FlagSet.ITEM_PREFIX + set);
         FeatureFlags found = closed
                 ? new FeatureFlags(0, 0, List.of(), List.of())
                 : api.ask(ApiCall.get("/namespaces/{namespace}/flags", ns).query("set", set).query("q", q.strip())

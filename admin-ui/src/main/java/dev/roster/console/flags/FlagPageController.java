@@ -4,7 +4,7 @@ import dev.roster.api.flags.FeatureFlag;
 import dev.roster.api.flags.FeatureFlags;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.client.flags.Flag;
 import dev.roster.client.flags.FlagJson;
@@ -50,21 +50,22 @@ class FlagPageController {
     @GetMapping("/new")
     ModelAndView blank(@PathVariable String ns, @RequestParam(defaultValue = "") String set,
             @RequestParam(defaultValue = "") String type, Rights rights, Api api) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        rights.require(Permission.EDIT_ITEMS, ns, "");
         String name = set.isEmpty() ? usualSet(ns, rights) : set;
         return page(name, "", FlagForm.of(FlagForm.template(type)),
                 StoredSet.ifVisible(api, rights, ns, name).orElse(null));
     }
 
     private static String usualSet(String ns, Rights rights) {
-        return rights.in(ns).filter(grant -> grant.kind() == Kind.OWNER).map(Grant::name).filter(Objects::nonNull)
-                .findFirst().orElse(FlagSet.SHARED);
+        return rights.identity().grants().stream().filter(some -> some.namespace().equals(ns))
+                .flatMap(some -> some.grants().stream()).filter(grant -> grant.kind() == Kind.OWNER).map(Grant::name)
+                .filter(Objects::nonNull).findFirst().orElse(FlagSet.SHARED);
     }
 
     @PostMapping("/new")
     ModelAndView create(@PathVariable String ns, @RequestParam Map<String, String> fields, Rights rights, Api api,
             RedirectAttributes redirect) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        rights.require(Permission.EDIT_ITEMS, ns, "");
         String name = fields.getOrDefault("flagSet", "").strip();
         String key = fields.getOrDefault("key", "").strip();
         FlagForm form = FlagForm.read(FlagForm.template(fields.getOrDefault("type", "")), fields);
@@ -74,7 +75,7 @@ class FlagPageController {
             if (!FlagSet.isName(name) || !FlagSet.isKey(key)) {
                 throw new FormException("flags.flaw.name", FlagSet.isName(name) ? key : name);
             }
-            if (set == null || !rights.may(Role.EDITOR, ns, Kind.ITEMS, set.item())) {
+            if (set == null || !rights.may(Permission.EDIT_ITEMS, ns, set.item())) {
                 throw new FormException("flags.flaw.right", FlagSet.ITEM_PREFIX + name);
             }
             if (set.definitions().flags().containsKey(key)) {

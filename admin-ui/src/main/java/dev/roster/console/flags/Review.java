@@ -1,7 +1,6 @@
 package dev.roster.console.flags;
 
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.flags.FlagSet;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.editor.FormEdits;
@@ -42,7 +41,7 @@ record Review(FormEdits edits, Map<String, String> fields, Rights rights, Api ap
      * @param action where the form is sent
      */
     ModelAndView proceed(StoredSet set, String key, String text, String comment, String action) {
-        rights.require(Role.EDITOR, set.ns(), Kind.ITEMS, set.item());
+        rights.require(Permission.EDIT_ITEMS, set.ns(), set.item());
         String origin = set.definitions().flags().containsKey(key) ? set.page(key) : set.listPage();
         String published = FlagSet.parse(text).flags().containsKey(key) ? set.page(key) : set.listPage();
         ModelAndView page = edits.proceed(

@@ -6,8 +6,7 @@ import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.EditedText;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.TextEditRequest;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.client.flags.Flag;
 import dev.roster.client.flags.FlagJson;
@@ -41,7 +40,7 @@ record StoredSet(Api api, String ns, String name, long version, ConfigFormat for
 
     /** Returns nothing if no set can have this name, or the user may not read it. */
     static Optional<StoredSet> ifVisible(Api api, Rights rights, String ns, String name) {
-        return FlagSet.isName(name) && rights.may(Role.READER, ns, Kind.ITEMS, FlagSet.ITEM_PREFIX + name)
+        return FlagSet.isName(name) && rights.may(Permission.READ_ITEMS, ns, FlagSet.ITEM_PREFIX + name)
                 ? Optional.of(read(api, ns, name))
                 : Optional.empty();
     }

@@ -1,7 +1,6 @@
 package dev.roster.console.flags;
 
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.flags.Flag;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.session.Rights;
@@ -21,15 +20,14 @@ record Switch(String ns, @Nullable Flag flag, @Nullable String page, boolean edi
     /** Returns a namespace and the other stages of it whose configuration the user can see, in order. */
     static List<String> environments(String ns, Shell shell) {
         return shell.environments().inOrder(Stream.concat(Stream.of(ns), shell.environments().family(ns).stream()
-                .filter(other -> !other.equals(ns) && shell.rights().maySome(Role.READER, other, Kind.ITEMS))
+                .filter(other -> !other.equals(ns) && shell.rights().maySome(Permission.READ_ITEMS, other))
                 .limit(MAX_OTHER_ENVIRONMENTS)).toList());
     }
 
     static Switch of(StoredSet set, String key, Rights rights) {
         return new Switch(set.ns(), set.definitions().flags().get(key), set.page(key),
-                rights.may(Role.EDITOR, set.ns(), Kind.ITEMS, set.item()),
-                rights.in(set.ns()).anyMatch(grant -> grant.kind() == Kind.ON_CALL
-                        && (grant.name() == null || set.name().equals(grant.name()))));
+                rights.may(Permission.EDIT_ITEMS, set.ns(), set.item()),
+                rights.may(Permission.UNDO_IN_EMERGENCY, set.ns(), set.item()));
     }
 
     static Switch hidden(String ns) {

@@ -1,7 +1,6 @@
 package dev.roster.console.flags;
 
 import dev.roster.api.flags.FlagStateRequest;
-import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.client.flags.FlagSet;
 import dev.roster.console.editor.FormEdits;
@@ -95,7 +94,7 @@ class SwitchController {
                 : Review.describe(new ModelAndView(Review.VIEW), set, text, action, set.page(key));
         return Review.VIEW.equals(page.getViewName())
                 ? page.addObject("stillEnabled", !enabled && set.flag(key).enabled())
-                        .addObject("kills", !enabled && (here.onCall() || review.rights().may(Role.ADMIN, set.ns())))
+                        .addObject("kills", !enabled && here.onCall())
                 : page;
     }
 }

@@ -1,7 +1,7 @@
 package dev.roster.console.git;
 
 import dev.roster.api.config.GitStatus;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -39,7 +39,7 @@ class GitPagesController {
 
     @GetMapping("/settings")
     String settings(@PathVariable String ns, Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Role.ADMIN);
+        rights.requireEverywhere(Permission.ADMINISTER);
         Optional<GitStatus> git = find(ns, api);
         return form(git.orElse(null), git.map(GitForm::of).orElse(GitForm.NEW), model);
     }

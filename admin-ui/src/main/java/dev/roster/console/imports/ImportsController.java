@@ -1,7 +1,6 @@
 package dev.roster.console.imports;
 
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Download;
@@ -21,7 +20,7 @@ class ImportsController {
 
     @GetMapping
     String open(@PathVariable String ns, Rights rights) {
-        rights.require(Role.READER, ns, Kind.ITEMS, "");
+        rights.require(Permission.READ_ITEMS, ns, "");
         return PAGE;
     }
 

@@ -6,8 +6,7 @@ import dev.roster.api.config.ConfigImportItem.Outcome;
 import dev.roster.api.config.ConfigImportReport;
 import dev.roster.api.config.PublishRules;
 import dev.roster.api.rollout.RolloutList;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -63,7 +62,7 @@ class PreviewController {
     @GetMapping("/preview")
     String previewCopy(@PathVariable String ns, @RequestParam(required = false) @Nullable String copy,
             Rights rights, Api api, Model model, HttpServletResponse response) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        rights.require(Permission.EDIT_ITEMS, ns, "");
         return copy == null
                 ? "redirect:/console/ns/{ns}/imports"
                 : preview(ns, new Origin.Namespace(copy), Map.of(), new Rows(null, 0), api, model, response);
@@ -74,7 +73,7 @@ class PreviewController {
             @RequestParam(required = false) @Nullable Outcome show,
             @RequestParam(defaultValue = "0") int from, Rights rights, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        rights.require(Permission.EDIT_ITEMS, ns, "");
         return submit(ns, new Origin.Namespace(copy), sent, new Rows(show, from), api, model, response, redirect);
     }
 
@@ -84,7 +83,7 @@ class PreviewController {
             @RequestParam(defaultValue = "0") int from, ConsoleUser user, Rights rights, Api api,
             HttpServletRequest request, Model model, HttpServletResponse response, RedirectAttributes redirect)
             throws IOException {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        rights.require(Permission.EDIT_ITEMS, ns, "");
         if (!slots.take(user.name(), Duration.ofSeconds(10))) {
             Upload.discard(request);
             return rejected("imports.flaw.busy", HttpStatus.TOO_MANY_REQUESTS, model, response);

@@ -1,8 +1,7 @@
 package dev.roster.console.keys;
 
 import dev.roster.api.kv.KeyEntry;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
@@ -43,7 +42,7 @@ class KeyDeletionController {
             RedirectAttributes redirect) {
         View view = View.of(ns, query);
         String path = path(view, key);
-        rights.require(Role.EDITOR, ns, Kind.KV, Tree.unescaped(path));
+        rights.require(Permission.WRITE_KEYS, ns, Tree.unescaped(path));
         Tree tree = new Tree(api, ns, view.edited());
         Optional<Preview> preview = key.isEmpty()
                 ? Optional.of(tree.list(tree.below(path, NAMED_KEYS).query("count", true)))

@@ -3,8 +3,7 @@ package dev.roster.console.keys;
 import dev.roster.api.kv.KeyEntry;
 import dev.roster.api.kv.KeyWritten;
 import dev.roster.api.kv.ValueText;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -40,7 +39,7 @@ class KeyEditorController {
             @RequestParam(defaultValue = "") String key, @RequestParam(required = false) @Nullable Long revision,
             @RequestParam(defaultValue = "false") boolean copy, Rights rights, Api api, Model model) {
         View view = View.of(ns, query);
-        rights.require(Role.EDITOR, ns, Kind.KV, copy ? "" : Tree.unescaped(key));
+        rights.require(Permission.WRITE_KEYS, ns, copy ? "" : Tree.unescaped(key));
         if (key.isEmpty()) {
             return page(view, KeyForm.of(view.prefix(), new byte[0]), null, model);
         }

@@ -4,8 +4,7 @@ import dev.roster.api.kv.KeyEntry;
 import dev.roster.api.kv.KeyListing;
 import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -39,7 +38,7 @@ class KeysController {
     String show(@PathVariable String ns, @RequestParam Map<String, String> query,
             @RequestParam(defaultValue = "") String key, @RequestParam(required = false) @Nullable Long revision,
             Rights rights, Api api, Model model, HttpServletResponse response) {
-        rights.require(Role.READER, ns, Kind.KV, "");
+        rights.require(Permission.READ_KEYS, ns, "");
         List<KeyTreeSummary> trees = api.ask(ApiCall.get("/namespaces/{ns}/key-trees", ns), KeyTrees.class).trees();
         View view = View.of(ns, query.isEmpty() ? Map.of("tree", firstInUse(trees)) : query);
         KeyTreeSummary summary = trees.stream().filter(one -> one.name().equals(view.tree())).findFirst()
@@ -58,13 +57,13 @@ class KeysController {
                 .addAttribute("summary", summary).addAttribute("listing", listing).addAttribute("key", key)
                 .addAttribute("rows", Rows.of(tree, view, here, listing)).addAttribute("first", later.isEmpty())
                 .addAttribute("restarted", cursor != null && later.isEmpty())
-                .addAttribute("creates", rights.maySome(Role.EDITOR, ns, Kind.KV))
+                .addAttribute("creates", rights.maySome(Permission.WRITE_KEYS, ns))
                 .addAttribute("clears",
-                        summary.writable() && rights.may(Role.EDITOR, ns, Kind.KV, Tree.unescaped(view.prefix())));
+                        summary.writable() && rights.mayAll(Permission.WRITE_KEYS, ns, Tree.unescaped(view.prefix())));
         if (!key.isEmpty()) {
             try {
                 choose(tree, key, revision,
-                        summary.writable() && rights.may(Role.EDITOR, ns, Kind.KV, Tree.unescaped(key)), model);
+                        summary.writable() && rights.may(Permission.WRITE_KEYS, ns, Tree.unescaped(key)), model);
                 model.addAttribute("history", tree.history(key, query.get("older")));
             } catch (RefusedException e) {
                 Forms.showRefusal(e, model, response);

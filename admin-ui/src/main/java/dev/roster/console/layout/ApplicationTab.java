@@ -1,7 +1,6 @@
 package dev.roster.console.layout;
 
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.session.Rights;
 import dev.roster.routing.Lanes;
 import java.util.Optional;
@@ -56,12 +55,12 @@ record ApplicationTab(String application, Tab tab) {
     }
 
     boolean isOffered(Tab other, Rights rights, String namespace) {
-        boolean service = rights.may(Role.READER, namespace, Kind.SERVICES, application);
-        boolean item = rights.may(Role.READER, namespace, Kind.ITEMS, application);
+        boolean service = rights.may(Permission.READ_SERVICES, namespace, application);
+        boolean item = rights.may(Permission.READ_ITEMS, namespace, application);
         return switch (other) {
             case OVERVIEW, ACTIVITY, ACCESS -> service || item;
             case CONFIGURATION -> item;
-            case FLAGS -> rights.may(Role.READER, namespace, Kind.ITEMS, "roster.flags." + application);
+            case FLAGS -> rights.may(Permission.READ_ITEMS, namespace, "roster.flags." + application);
             case TRAFFIC, INSTANCES -> service;
         };
     }

@@ -1,7 +1,6 @@
 package dev.roster.console.layout;
 
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.session.Rights;
 import java.util.EnumSet;
 import java.util.List;
@@ -95,15 +94,15 @@ enum Area {
     boolean isOffered(Rights rights, String namespace) {
         return switch (this) {
             case DASHBOARD, OVERVIEW, ADMINISTRATION, NAMESPACES, TOKENS, API -> true;
-            case SERVICES -> rights.maySome(Role.READER, namespace, Kind.SERVICES);
-            case CONFIGS, FLAGS, CHANGES -> rights.maySome(Role.READER, namespace, Kind.ITEMS);
+            case SERVICES -> rights.maySome(Permission.READ_SERVICES, namespace);
+            case CONFIGS, FLAGS, CHANGES -> rights.maySome(Permission.READ_ITEMS, namespace);
             case ACTIVITY -> SERVICES.isOffered(rights, namespace) || CONFIGS.isOffered(rights, namespace);
-            case COORDINATION -> rights.maySome(Role.READER, namespace, Kind.KEYS);
-            case KEYS -> rights.maySome(Role.READER, namespace, Kind.KV);
-            case RULES -> rights.may(Role.READER, namespace);
-            case CLUSTER, PROTOCOLS, AGENTS, DATACENTERS -> rights.mayEverywhere(Role.READER);
-            case STORES, ACCESS, APPLICATIONS -> rights.may(Role.ADMIN, namespace);
-            case AUDIT, USERS, GROUPS -> rights.mayEverywhere(Role.ADMIN);
+            case COORDINATION -> rights.maySome(Permission.READ_COORDINATION, namespace);
+            case KEYS -> rights.maySome(Permission.READ_KEYS, namespace);
+            case RULES -> rights.may(Permission.READ_ALL, namespace);
+            case CLUSTER, PROTOCOLS, AGENTS, DATACENTERS -> rights.mayEverywhere(Permission.READ_ALL);
+            case STORES, ACCESS, APPLICATIONS -> rights.may(Permission.ADMINISTER, namespace);
+            case AUDIT, USERS, GROUPS -> rights.mayEverywhere(Permission.ADMINISTER);
             case SEARCH, ACCOUNT, NONE -> false;
         };
     }

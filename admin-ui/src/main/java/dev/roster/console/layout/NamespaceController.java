@@ -3,7 +3,7 @@ package dev.roster.console.layout;
 import dev.roster.api.environment.Environment;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.NamespaceStatus;
-import dev.roster.api.security.Grant.Kind;
+import dev.roster.api.security.Permission;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
@@ -34,17 +34,17 @@ class NamespaceController {
 
         static Row of(NamespaceStatus status, Rights rights) {
             String name = status.name();
-            Role role = Stream.of(Role.ADMIN, Role.EDITOR, Role.READER).filter(each -> rights.may(each, name))
-                    .findFirst().orElse(Role.NONE);
-            return new Row(name, role, rights.maySome(Role.READER, name, Kind.SERVICES),
-                    rights.maySome(Role.READER, name, Kind.ITEMS), status);
+            Role role = Stream.of(Permission.ADMINISTER, Permission.EDIT_ALL, Permission.READ_ALL)
+                    .filter(each -> rights.may(each, name)).map(Permission::role).findFirst().orElse(Role.NONE);
+            return new Row(name, role, rights.maySome(Permission.READ_SERVICES, name),
+                    rights.maySome(Permission.READ_ITEMS, name), status);
         }
     }
 
     @GetMapping("/console/namespaces")
     String list(@RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "") String sort,
             @RequestParam(defaultValue = "0") int from, Api api, Rights rights, Model model) {
-        if (rights.highest() == Role.NONE) {
+        if (rights.none()) {
             return "console/overview/nothing";
         }
         String typed = q.strip().toLowerCase(Locale.ROOT);

@@ -1,8 +1,7 @@
 package dev.roster.console.layout;
 
 import dev.roster.api.overview.OverviewCounts;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
 import java.nio.charset.StandardCharsets;
@@ -208,26 +207,24 @@ public final class Shell {
         return rights.get();
     }
 
-    /** Whether somebody is signed in who has a role in all namespaces. */
-    public boolean may(Role needed) {
-        return user != null && rights().mayEverywhere(needed);
+    /** Whether the user has a permission in all namespaces. */
+    public boolean may(Permission needed) {
+        return rights().mayEverywhere(needed);
     }
 
-    /** Whether somebody is signed in who has a role in the present namespace as a whole. */
-    public boolean mayHere(Role needed) {
-        return user != null && rights().may(needed, namespace);
+    /** Whether the user has a permission on everything in the present namespace. */
+    public boolean mayHere(Permission needed) {
+        return rights().may(needed, namespace);
     }
 
-    /** Whether anything of a kind in the present namespace is to be seen. */
-    public boolean sees(Kind kind) {
-        return user != null && rights().maySome(Role.READER, namespace, kind);
+    /** Whether the user has a permission on anything in the present namespace. */
+    public boolean sees(Permission needed) {
+        return rights().maySome(needed, namespace);
     }
 
     /** Whether an item of configuration in the present namespace may be changed; any, if there is no name. */
     public boolean edits(@Nullable String item) {
-        return user != null && (item == null
-                ? rights().maySome(Role.EDITOR, namespace, Kind.ITEMS)
-                : rights().may(Role.EDITOR, namespace, Kind.ITEMS, item));
+        return item == null ? sees(Permission.EDIT_ITEMS) : rights().may(Permission.EDIT_ITEMS, namespace, item);
     }
 
     /** The namespace of the page, or the last one that was looked at. */

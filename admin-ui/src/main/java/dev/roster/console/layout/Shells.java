@@ -3,7 +3,6 @@ package dev.roster.console.layout;
 import dev.roster.api.environment.Environment;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
-import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
@@ -67,7 +66,7 @@ public class Shells {
     @ModelAttribute("shell")
     public Shell shell(HttpServletRequest request, HttpServletResponse response) {
         ConsoleUser user = user();
-        Supplier<Rights> rights = user == null ? Shells::none : () -> PresentRights.of(user, request, gateway);
+        Supplier<Rights> rights = user == null ? () -> Rights.NONE : () -> PresentRights.of(user, request, gateway);
         if (user != null) {
             readEnvironments(user, request, rights);
         }
@@ -90,13 +89,9 @@ public class Shells {
     /** The frame of a page that says what went wrong: it asks the server for nothing, since that may be what went wrong. */
     public Shell shellWithoutServer(HttpServletRequest request) {
         ConsoleUser user = user();
-        Supplier<Rights> rights = user == null ? Shells::none : () -> PresentRights.before(user, request);
+        Supplier<Rights> rights = user == null ? () -> Rights.NONE : () -> PresentRights.before(request);
         String namespace = namespace(request, rights);
         return shell(request, user, rights, namespace, Optional::empty);
-    }
-
-    private static Rights none() {
-        return new Rights(Role.NONE, Role.NONE, List.of());
     }
 
     private Shell shell(HttpServletRequest request, @Nullable ConsoleUser user, Supplier<Rights> rights,

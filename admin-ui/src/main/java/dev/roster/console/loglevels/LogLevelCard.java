@@ -3,8 +3,7 @@ package dev.roster.console.loglevels;
 import dev.roster.api.logging.InstanceLogLevels;
 import dev.roster.api.logging.LogLevelSupport;
 import dev.roster.api.logging.TemporaryLogLevel;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.session.Rights;
@@ -25,7 +24,7 @@ public record LogLevelCard(String path, InstanceLogLevels found, boolean permitt
      * so it has one as long as it has levels.
      */
     public static @Nullable LogLevelCard of(String ns, String service, String id, Rights rights, Api api) {
-        if (!rights.may(Role.EDITOR, ns, Kind.SERVICES, service)) {
+        if (!rights.may(Permission.OPERATE_SERVICES, ns, service)) {
             return null;
         }
         InstanceLogLevels found = api.ask(ApiCall.get(API_PATH, ns, service, id), InstanceLogLevels.class);
@@ -37,7 +36,7 @@ public record LogLevelCard(String path, InstanceLogLevels found, boolean permitt
     /** @param found the server's response, so the names are valid and need no escaping in a path */
     static LogLevelCard of(String ns, String service, String id, Rights rights, InstanceLogLevels found) {
         return new LogLevelCard("/console/ns/" + ns + "/services/" + service + "/instances/" + id + "/log-levels",
-                found, !found.reviewRequired() || rights.may(Role.ADMIN, ns));
+                found, !found.reviewRequired() || rights.may(Permission.ADMINISTER, ns));
     }
 
     /** Returns the key of the text that says why the user cannot set a level; null if they can. */

@@ -10,8 +10,7 @@ import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
 import dev.roster.api.overview.ApplicationStatus;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.Overview;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.activity.ActivityRows;
 import dev.roster.console.activity.RequestsCard;
@@ -54,7 +53,7 @@ class OverviewController {
     @GetMapping({"/console", "/console/"})
     String dashboard(@ModelAttribute("shell") Shell shell, @RequestParam(defaultValue = "") String q,
             @RequestParam(defaultValue = "0") int from, Rights rights, Api api, Model model) {
-        if (rights.highest() == Role.NONE) {
+        if (rights.none()) {
             return "console/overview/nothing";
         }
         GlobalOverview all = api.ask(ApiCall.get("/overview").query("limit", NAMESPACES).query("findings", FINDINGS)
@@ -73,12 +72,12 @@ class OverviewController {
                 .ifPresent(one -> shell.use(one.counts()));
         ClusterSpace space = all.space();
         model.addAttribute("purges", space != null && space.namespaces().stream().limit(1).anyMatch(
-                top -> top.historyBytes() > 0 && rights.may(Role.ADMIN, String.valueOf(top.namespace()))));
+                top -> top.historyBytes() > 0 && rights.may(Permission.ADMINISTER, String.valueOf(top.namespace()))));
         return "console/overview/dashboard";
     }
 
     private static @Nullable ClusterStatus cluster(Rights rights, Api api) {
-        return rights.mayEverywhere(Role.READER) ? api.ask(ApiCall.get("/cluster"), ClusterStatus.class) : null;
+        return rights.mayEverywhere(Permission.READ_ALL) ? api.ask(ApiCall.get("/cluster"), ClusterStatus.class) : null;
     }
 
     /** Counts the members that cannot decrypt secrets. The page does not wait for a stalled member, which it shows anyway. */
@@ -94,14 +93,14 @@ class OverviewController {
     @GetMapping("/console/ns/{ns}")
     String overview(@PathVariable String ns, @RequestParam(defaultValue = "") String owner, Rights rights,
             Api api, Model model) {
-        if (rights.highest() == Role.NONE) {
+        if (rights.none()) {
             return "console/overview/nothing";
         }
         if (!rights.enter(ns)) {
-            rights.require(Role.READER, ns);
+            rights.require(Permission.READ_ALL, ns);
         }
         String whose = owner.isEmpty() ? null : owner;
-        long keys = whose == null && rights.maySome(Role.READER, ns, Kind.KV)
+        long keys = whose == null && rights.maySome(Permission.READ_KEYS, ns)
                 ? api.ask(ApiCall.get("/namespaces/{ns}/key-trees", ns), KeyTrees.class).trees().stream()
                         .mapToLong(KeyTreeSummary::count).sum()
                 : 0;
@@ -120,8 +119,8 @@ class OverviewController {
     @GetMapping("/console/ns/{ns}/apps/{app}")
     String application(@PathVariable String ns, @PathVariable String app, @RequestParam(defaultValue = "") String range,
             Rights rights, Api api, Model model) {
-        if (!rights.may(Role.READER, ns, Kind.ITEMS, app)) {
-            rights.require(Role.READER, ns, Kind.SERVICES, app);
+        if (!rights.may(Permission.READ_ITEMS, ns, app)) {
+            rights.require(Permission.READ_SERVICES, ns, app);
         }
         Overview state = api.ask(overviewOf(ns).query("application", app), Overview.class);
         OverviewPage page = new OverviewPage(state, null, 0);

@@ -4,8 +4,7 @@ import dev.roster.api.config.AdoptionOverview;
 import dev.roster.api.config.AdoptionSummary;
 import dev.roster.api.registry.ServiceHealth;
 import dev.roster.api.registry.ServiceReport;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.editor.FormTarget;
 import dev.roster.console.editor.Steps;
@@ -77,14 +76,14 @@ class RolloutFormController {
     }
 
     private static ModelAndView choice(String ns, Rights rights, Api api) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
-        List<ServiceHealth> services = rights.maySome(Role.READER, ns, Kind.SERVICES)
+        rights.require(Permission.EDIT_ITEMS, ns, "");
+        List<ServiceHealth> services = rights.maySome(Permission.READ_SERVICES, ns)
                 ? api.ask(ApiCall.get("/namespaces/{namespace}/service-report", ns).query("limit", MAX_SUGGESTIONS),
                         ServiceReport.class).services()
                 : List.of();
         List<AdoptionSummary> items = api.ask(ApiCall.get("/namespaces/{namespace}/config-adoption", ns)
                 .query("order", "name").query("limit", MAX_SUGGESTIONS), AdoptionOverview.class).items();
-        Predicate<String> edits = item -> rights.may(Role.EDITOR, ns, Kind.ITEMS, item);
+        Predicate<String> edits = item -> rights.may(Permission.EDIT_ITEMS, ns, item);
         return new ModelAndView("console/routing/rollout")
                 .addObject("services", services.stream().map(ServiceHealth::name)
                         .filter(name -> edits.test(RoutingRules.itemName(name))).sorted().toList())

@@ -2,8 +2,7 @@ package dev.roster.console.routing;
 
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.ServiceInstances;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.editor.FormTarget;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Address;
@@ -47,7 +46,7 @@ final class RoutingEdit {
 
     RoutingEdit(String ns, String service, FormTarget.Factory targets, Rights rights, Api api,
             RedirectAttributes redirect) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, RoutingRules.itemName(service));
+        rights.require(Permission.EDIT_ITEMS, ns, RoutingRules.itemName(service));
         this.ns = ns;
         this.service = service;
         this.api = api;

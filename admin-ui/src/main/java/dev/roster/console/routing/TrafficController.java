@@ -2,8 +2,7 @@ package dev.roster.console.routing;
 
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.registry.ServiceRouting;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.canary.CallsCard;
 import dev.roster.console.gateway.Api;
@@ -30,9 +29,9 @@ class TrafficController {
         }
         ServiceRouting routing = api.ask(ApiCall.get("/namespaces/{namespace}/services/{service}/routing", ns, service),
                 ServiceRouting.class);
-        boolean edits = rights.may(Role.EDITOR, ns, Kind.ITEMS, routing.item());
+        boolean edits = rights.may(Permission.EDIT_ITEMS, ns, routing.item());
         model.addAttribute("routing", routing).addAttribute("edits", edits);
-        model.addAttribute("reads", rights.may(Role.READER, ns, Kind.ITEMS, routing.item()));
+        model.addAttribute("reads", rights.may(Permission.READ_ITEMS, ns, routing.item()));
         model.addAttribute("callsCard", CallsCard.of(ns, service, rights, api));
         if (edits) {
             RoutingRules published = PublishedRules.of(ns, service, api);

@@ -9,7 +9,7 @@ import dev.roster.api.config.SecretKeys;
 import dev.roster.api.rollout.RolloutSettings;
 import dev.roster.api.rollout.RolloutSettingsRequest;
 import dev.roster.api.rollout.RolloutStep;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -101,9 +101,9 @@ class RulesController {
         RolloutSettings rollouts = api.ask(ApiCall.get(ROLLOUTS, ns), RolloutSettings.class);
         model.addAttribute("rollouts", rollouts);
         model.addAttribute("wantedRollouts", change == Subject.ROLLOUTS ? wish.rollouts() : rollouts);
-        if (rights.may(Role.ADMIN, ns)) {
+        if (rights.may(Permission.ADMINISTER, ns)) {
             model.addAttribute("keys", api.ask(ApiCall.get(KEYS, ns), SecretKeys.class));
-            if (change != null && (change != Subject.MASTER_KEY || rights.mayEverywhere(Role.ADMIN))) {
+            if (change != null && (change != Subject.MASTER_KEY || rights.mayEverywhere(Permission.ADMINISTER))) {
                 model.addAttribute("question", change.name());
             }
         }

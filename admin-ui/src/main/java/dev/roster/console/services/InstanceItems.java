@@ -5,8 +5,7 @@ import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.PropertyState;
 import dev.roster.api.registry.InstanceImports;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.session.Rights;
 import java.util.ArrayList;
@@ -57,7 +56,7 @@ record InstanceItems(List<Row> rows, List<String> absent, int omitted, boolean s
         Set<String> names = new LinkedHashSet<>();
         ServiceItems.items(ns, service, api).stream().filter(item -> item.clients() > 0)
                 .forEach(item -> names.add(item.name()));
-        if (rights.may(Role.READER, ns, Kind.ITEMS, SHARED)) {
+        if (rights.may(Permission.READ_ITEMS, ns, SHARED)) {
             names.add(SHARED);
         }
         List<Row> rows = new ArrayList<>();

@@ -8,8 +8,7 @@ import dev.roster.api.config.ItemProperty;
 import dev.roster.api.config.PropertyReport;
 import dev.roster.api.overview.ApplicationStatus;
 import dev.roster.api.secrets.ReferenceStatus;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.delivery.States;
 import dev.roster.console.gateway.Api;
@@ -128,14 +127,14 @@ public record ReferenceAdoption(String item, List<ReferenceStatus> references,
     }
 
     private static List<ReferenceStatus> references(String ns, Rights rights, Api api) {
-        return rights.maySome(Role.READER, ns, Kind.ITEMS)
+        return rights.maySome(Permission.READ_ITEMS, ns)
                 ? api.all(ApiCall.get("/namespaces/{namespace}/secret-references", ns), ReferenceStatus.class).toList()
                 : List.of();
     }
 
     /** Returns what one instance imports from its own namespace. */
     private static List<String> imports(String ns, String service, Rights rights, Api api) {
-        if (!rights.may(Role.READER, ns, Kind.SERVICES, service)) {
+        if (!rights.may(Permission.READ_SERVICES, ns, service)) {
             return List.of();
         }
         return Services.find(ns, service, api).flatMap(found -> found.instances().stream().findFirst())

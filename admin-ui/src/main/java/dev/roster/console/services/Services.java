@@ -6,8 +6,7 @@ import dev.roster.api.registry.RememberedOverride;
 import dev.roster.api.registry.ServiceHealth;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceReport;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -73,12 +72,12 @@ public final class Services {
 
     /** Whether the user may change every service of a namespace, as the maintenance of a host needs. */
     public static boolean editsAll(String ns, Rights rights) {
-        return rights.may(Role.EDITOR, ns, Kind.SERVICES, "*");
+        return rights.may(Permission.OPERATE_SERVICES, ns);
     }
 
     /** Whether the user knows an application by its configuration, but may not see its service. */
     public static boolean readsOnlyConfiguration(String ns, String service, Rights rights) {
-        return !rights.may(Role.READER, ns, Kind.SERVICES, Lanes.baselineOf(service))
-                && rights.may(Role.READER, ns, Kind.ITEMS, service);
+        return !rights.may(Permission.READ_SERVICES, ns, Lanes.baselineOf(service))
+                && rights.may(Permission.READ_ITEMS, ns, service);
     }
 }

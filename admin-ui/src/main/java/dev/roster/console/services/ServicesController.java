@@ -12,8 +12,7 @@ import dev.roster.api.registry.ServiceHistory;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceReport;
 import dev.roster.api.registry.WeightedInstance;
-import dev.roster.api.security.Grant.Kind;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.access.DeniedAccess;
 import dev.roster.console.gateway.Api;
@@ -57,7 +56,7 @@ class ServicesController {
                 .query("sort", query.get("sort")).query("limit", PAGE_SIZE).query("cursor", cursor),
                 ServiceReport.class);
         model.addAttribute("list", new ServiceList(query, report));
-        model.addAttribute("registers", rights.maySome(Role.APPLICATION, ns, Kind.SERVICES));
+        model.addAttribute("registers", rights.maySome(Permission.REGISTER_INSTANCES, ns));
         KubernetesView.addTo(model, ns, api);
         return "console/services/list";
     }
@@ -91,7 +90,7 @@ class ServicesController {
         model.addAttribute("remembered", Services.remembered(ns, service, api));
         model.addAttribute("sharedFailure", InstanceRow.offeredDespite(found.instances()));
         model.addAttribute("followers", Followers.of(ns, service, lastChange(found.instances(), history), api));
-        if (rights.maySome(Role.READER, ns, Kind.ITEMS)) {
+        if (rights.maySome(Permission.READ_ITEMS, ns)) {
             model.addAttribute("config", ServiceItems.of(ns, service, api));
         }
         return "console/services/service";
@@ -133,7 +132,7 @@ class ServicesController {
         InstanceImports imports = report.imports();
         if (imports != null) {
             model.addAttribute("config", InstanceItems.of(ns, imports, api));
-        } else if (rights.maySome(Role.READER, ns, Kind.ITEMS)) {
+        } else if (rights.maySome(Permission.READ_ITEMS, ns)) {
             model.addAttribute("config", InstanceItems.search(ns, service, id, rights, api));
         }
         model.addAttribute("report", report);
@@ -183,8 +182,8 @@ class ServicesController {
     private static void offer(String ns, String service, Rights rights, Model model) {
         model.addAttribute("name", service);
         model.addAttribute("baseline", Lanes.baselineOf(service));
-        model.addAttribute("edits", rights.may(Role.EDITOR, ns, Kind.SERVICES, service));
-        model.addAttribute("registers", rights.may(Role.APPLICATION, ns, Kind.SERVICES, service));
+        model.addAttribute("edits", rights.may(Permission.OPERATE_SERVICES, ns, service));
+        model.addAttribute("registers", rights.may(Permission.REGISTER_INSTANCES, ns, service));
         model.addAttribute("maintains", Services.editsAll(ns, rights));
     }
 

@@ -1,6 +1,6 @@
 package dev.roster.console.session;
 
-import dev.roster.api.security.Identity;
+import dev.roster.api.security.Permissions;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.GatewayException;
@@ -21,13 +21,13 @@ public final class PresentRights {
         }
         Rights rights;
         try {
-            rights = Rights.of(gateway.api(user.token()).ask(ApiCall.get("/identity"), Identity.class));
+            rights = new Rights(gateway.api(user.token()).ask(ApiCall.get("/identity/permissions"), Permissions.class));
             remember(rights, request);
         } catch (GatewayException e) {
             if (e instanceof RefusedException refused && refused.status() == 401) {
                 request.setAttribute(DENIED, refused);
             }
-            rights = before(user, request);
+            rights = before(request);
         }
         request.setAttribute(ATTRIBUTE, rights);
         return rights;
@@ -43,12 +43,12 @@ public final class PresentRights {
     }
 
     /** Returns what it was when the server was asked last. */
-    public static Rights before(ConsoleUser user, HttpServletRequest request) {
+    public static Rights before(HttpServletRequest request) {
         if (request.getAttribute(ATTRIBUTE) instanceof Rights known) {
             return known;
         }
         return ConsoleSession.of(request).map(session -> (Rights) session.cache().get(ATTRIBUTE))
-                .orElseGet(() -> Rights.of(user.role()));
+                .orElse(Rights.NONE);
     }
 
     private static void remember(Rights rights, HttpServletRequest request) {

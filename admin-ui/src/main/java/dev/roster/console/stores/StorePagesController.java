@@ -3,7 +3,7 @@ package dev.roster.console.stores;
 import dev.roster.api.secrets.ReferenceStatus;
 import dev.roster.api.secrets.SecretStore;
 import dev.roster.api.secrets.StoreConnection;
-import dev.roster.api.security.Role;
+import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -45,7 +45,7 @@ class StorePagesController {
     String settings(@PathVariable String ns, @RequestParam(defaultValue = "") String store,
             @RequestParam(defaultValue = "VAULT_KV") StoreConnection.Type type, Rights rights, Api api, Model model) {
         if (store.isEmpty()) {
-            rights.requireEverywhere(Role.ADMIN);
+            rights.requireEverywhere(Permission.ADMINISTER);
         }
         return form(store.isEmpty() ? StoreForm.of(type) : StoreForm.of(get(ns, store, api)), model);
     }

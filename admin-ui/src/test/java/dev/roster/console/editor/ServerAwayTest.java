@@ -37,6 +37,8 @@ class ServerAwayTest {
             {"automaticUndo": false, "minRequests": 0, "waitForCapacity": false, "manualPromotion": false,
              "deadline": "PT30M", "defaultSteps": [], "number": 0}""";
 
+    private static final String IDENTITY = "{\"name\": \"orders-lead\", \"role\": \"editor\", \"everywhere\": \"editor\"}";
+
     /** By the last part of the path. All else is an empty list. */
     private static final Map<String, String> ANSWERS = Map.of("orders", ITEM, "1", ITEM, "rollback", ITEM,
             "git", NO_GIT,
@@ -44,7 +46,9 @@ class ServerAwayTest {
             """
                     {"revision": 1, "items": [{"name": "default", "order": 0, "production": false, "copiesMayTake": []}]}""",
             "rollout-policy", POLICY,
-            "identity", "{\"name\": \"orders-lead\", \"role\": \"editor\", \"everywhere\": \"editor\"}",
+            "permissions", """
+                    {"identity": %s, "everywhere": ["read_all", "read_items", "edit_items"],
+                     "somewhere": ["read_all", "read_items", "edit_items"], "granted": []}""".formatted(IDENTITY),
             "publish-rules", "{\"reviewRequired\": false, \"approvals\": 1, \"ownApproval\": false, \"number\": 0}",
             "clients",
             "{\"namespace\": \"default\", \"name\": \"orders\", \"version\": 1, \"clients\": 0, \"named\": [], \"complete\": true}",
@@ -130,7 +134,8 @@ class ServerAwayTest {
         try (exchange) {
             String last = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
             if (!unanswered.equals(exchange.getRequestMethod() + " " + last)) {
-                byte[] body = ANSWERS.getOrDefault(last, "{\"revision\": 1, \"items\": []}")
+                byte[] body = ANSWERS
+                        .getOrDefault(last, last.equals("identity") ? IDENTITY : "{\"revision\": 1, \"items\": []}")
                         .getBytes(StandardCharsets.UTF_8);
                 boolean found = !last.equals("git");
                 exchange.getResponseHeaders().set("Content-Type",

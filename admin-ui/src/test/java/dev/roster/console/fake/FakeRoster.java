@@ -17,6 +17,10 @@ import dev.roster.api.security.Grant;
 import dev.roster.api.security.Identity;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.NamespaceGrants;
+import dev.roster.api.security.Permission;
+import dev.roster.api.security.Permissions;
+import dev.roster.api.security.Permissions.HeldPermission;
+import dev.roster.api.security.Permissions.NamespacePermissions;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.Token;
 import dev.roster.api.security.User;
@@ -37,7 +41,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -244,10 +247,10 @@ public final class FakeRoster implements Gateway {
         String[] line = request.split(" ", 2);
         UriComponents target = UriComponentsBuilder.fromUriString(line[1]).build();
         String route = line[0] + " " + target.getPath().replaceFirst("^/namespaces/[^/]+", "/namespaces/*");
-        Rights rights = new Rights(caller.role(), Objects.requireNonNullElse(caller.everywhere(), Role.NONE),
-                caller.grants());
+        Rights rights = new Rights(permissions(caller));
         Object response = responses.getOrDefault(route, switch (route) {
             case "GET /identity" -> caller;
+            case "GET /identity/permissions" -> rights.permissions();
             case "GET /users" -> List.copyOf(users.values());
             case "GET /namespaces" -> namespaces.stream().filter(rights::enter).sorted().toList();
             case "GET /environments" -> visible(rights)
@@ -262,6 +265,22 @@ public final class FakeRoster implements Gateway {
             throw refused(404, "not-found", "No such path: " + request, null);
         }
         return response;
+    }
+
+    /** Takes each grant for one on all names of its kind. */
+    private static Permissions permissions(Identity caller) {
+        List<NamespacePermissions> granted = caller.grants().stream()
+                .map(some -> new NamespacePermissions(List.of(some.namespace()), given(some.grants().getFirst())
+                        .map(one -> new HeldPermission(one, true, Map.of(), Map.of("", true))).toList()))
+                .toList();
+        return new Permissions(caller,
+                Stream.ofNullable(caller.everywhere()).flatMap(role -> given(new Grant(role))).toList(),
+                given(new Grant(caller.role())).toList(), granted);
+    }
+
+    private static Stream<Permission> given(Grant grant) {
+        return Stream.of(Permission.values()).filter(one -> one.role().compareTo(grant.role()) <= 0
+                && (grant.kind() == null || grant.kind() == one.kind()));
     }
 
     private Stream<String> visible(Rights rights) {

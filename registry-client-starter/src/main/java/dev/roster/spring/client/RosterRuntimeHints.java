@@ -300,6 +300,9 @@ import dev.roster.api.security.Identity;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.api.security.OidcClient;
+import dev.roster.api.security.Permissions;
+import dev.roster.api.security.Permissions.HeldPermission;
+import dev.roster.api.security.Permissions.NamespacePermissions;
 import dev.roster.api.security.Quota;
 import dev.roster.api.security.SamePersonRule;
 import dev.roster.api.security.SignInOptions;
@@ -399,7 +402,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,
             Account.class, Block.class, BlockRequest.class, ConsoleSessionInfo.class, SamePersonRule.class,
             OidcClient.class, SignInOptions.class,
-            ConsoleSessionRequest.class, ConsoleSessionState.class, Identity.class, IssuedToken.class, Token.class,
+            ConsoleSessionRequest.class, ConsoleSessionState.class, Identity.class, Permissions.class,
+            NamespacePermissions.class, HeldPermission.class, IssuedToken.class, Token.class,
             TokenRequest.class, User.class, UserRequest.class,
             AccessReport.class, AccessReport.Holder.class, Application.class, ApplicationRequest.class,
             ApplicationTokenRequest.class, Grant.class, GrantsRequest.class, Group.class, GroupRequest.class,

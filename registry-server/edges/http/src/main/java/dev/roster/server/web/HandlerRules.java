@@ -23,7 +23,7 @@ final class HandlerRules implements SmartInitializingSingleton {
 
     /** Served before the member has caught up, so that operators can find out why it has not. */
     private static final Set<String> STATUS = Set.of("/api/v1/cluster", "/api/v1/cluster/usage", "/api/v1/identity",
-            "/api/v1/openapi", "/api/v1/sign-in-options");
+            "/api/v1/identity/permissions", "/api/v1/openapi", "/api/v1/sign-in-options");
 
     private final RequestMappingHandlerMapping mapping;
 

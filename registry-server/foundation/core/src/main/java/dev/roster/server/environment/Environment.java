@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,8 +70,13 @@ public record Environment(NamespaceName name, int order, boolean production, @Nu
 
     /** Returns the production environments whose names a pattern covers. */
     public static List<NamespaceName> production(ReadView view, NamespacePattern pattern) {
+        return covered(view, pattern).filter(Environment::production).map(Environment::name).toList();
+    }
+
+    /** Returns the environments whose names a pattern covers. */
+    public static Stream<Environment> covered(ReadView view, NamespacePattern pattern) {
         return view.read(KeyRange.prefix(PREFIX + pattern.prefix()), Integer.MAX_VALUE).keys().stream()
-                .map(Environment::read).filter(Environment::production).map(Environment::name).toList();
+                .map(Environment::read);
     }
 
     /** Also answers for a namespace that has content and no record yet, as during an upgrade. */

@@ -3,6 +3,7 @@ package dev.roster.server.security;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,7 +97,11 @@ public record Application(ApplicationName name, List<String> profiles, boolean p
 
     /** Returns the names of a namespace's applications. */
     public static Set<String> names(ReadView view, NamespaceName namespace) {
-        return view.read(StoredApplication.all(namespace), Integer.MAX_VALUE).keys().stream()
+        return names(view, namespace, "");
+    }
+
+    static Set<String> names(ReadView view, NamespaceName namespace, String prefix) {
+        return view.read(KeyRange.prefix(StoredApplication.key(namespace, prefix)), Integer.MAX_VALUE).keys().stream()
                 .map(stored -> StoredApplication.of(stored).application()).filter(found -> !found.pipeline)
                 .map(found -> found.name.name()).collect(Collectors.toSet());
     }

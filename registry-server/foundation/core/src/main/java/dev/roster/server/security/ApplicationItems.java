@@ -31,6 +31,16 @@ public final class ApplicationItems {
                 || !view.read(KeyRange.prefix(Lease.INSTANCE_PREFIX.utf8() + service), 1).keys().isEmpty();
     }
 
+    /** Returns the names with a prefix for which {@link #isApplication} holds. */
+    static Stream<String> applicationsFrom(ReadView view, NamespaceName namespace, String prefix) {
+        Stream<String> services = Stream.of(KNOWN_SERVICES, Lease.INSTANCE_PREFIX.utf8())
+                .map(kind -> kind + namespace + "/")
+                .flatMap(start -> view.read(KeyRange.prefix(start + prefix), Integer.MAX_VALUE).keys().stream()
+                        .map(stored -> stored.key().utf8())
+                        .map(key -> key.substring(start.length(), key.indexOf('!'))));
+        return Stream.concat(Application.names(view, namespace, prefix).stream(), services).distinct();
+    }
+
     /**
      * Returns whether a reader of an item may see one of its clients. Everyone reads the shared items, so these show
      * an application only to its own readers, and to the item's editors, who need to know the effect of a change.

@@ -5,6 +5,7 @@ import dev.roster.server.environment.DeletedEnvironments;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.ExternalIdentity.Origin;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import java.util.Collection;
 import java.util.List;
@@ -196,6 +197,12 @@ public record Caller(String name, Rights rights, Means means, String address, @N
     /** Returns whether the caller has a role on every key of a range, through one or several grants. */
     public boolean mayKeys(Role needed, NamespaceName namespace, KeyRange range) {
         return rights.allowKeys(needed, namespace, range) && isInUse(namespace);
+    }
+
+    /** Returns whether the caller has a role on a key that is given as text, or on all that start with it. */
+    public boolean mayKeys(Role needed, NamespaceName namespace, String text, boolean prefix) {
+        return mayKeys(needed, namespace,
+                text.isEmpty() ? KeyRange.ALL : prefix ? KeyRange.prefix(text) : KeyRange.of(Key.of(text)));
     }
 
     /** Returns the sorted, disjoint parts of a range on which the caller has a role; used to filter lists. */

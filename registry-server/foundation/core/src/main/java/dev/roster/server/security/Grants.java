@@ -76,6 +76,11 @@ public final class Grants {
         }
     }
 
+    /** Returns the names that the caller's own grants concern now. */
+    public GrantedNames names(Caller caller) {
+        return new GrantedNames(caller, store.view());
+    }
+
     /**
      * Lists the grantees of a namespace with their grants, also those on the patterns that apply in it.
      *

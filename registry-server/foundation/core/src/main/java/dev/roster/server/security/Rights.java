@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -252,6 +253,28 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         all.putAll(patterns.sets());
         all.putAll(granted);
         return all;
+    }
+
+    /** Returns the namespaces and patterns that have grants, or that the limit names. */
+    Stream<NamespaceSelector> selectors() {
+        return Stream.concat(all().keySet().stream(), limit == null ? Stream.of() : limit.selectors());
+    }
+
+    /** Returns the grants that apply in a namespace, with those that they imply and those of the limit. */
+    Stream<Grant> applying(NamespaceName namespace) {
+        return Stream.concat(Stream.ofNullable(in(namespace)).flatMap(grants -> grants.withImplied().stream()),
+                limit == null ? Stream.of() : limit.applying(namespace));
+    }
+
+    /** Returns whether a role is held in all of a future namespace that a pattern covers. */
+    public boolean allowByAPattern(Role needed) {
+        return selectors().anyMatch(
+                selector -> selector instanceof NamespacePattern pattern && allowByPattern(needed, pattern));
+    }
+
+    private boolean allowByPattern(Role needed, NamespacePattern pattern) {
+        return (limit == null || limit.allowByPattern(needed, pattern)) && (everywhere.includes(needed)
+                || patterns.covering(pattern).anyMatch(grant -> grant.kind() == null && grant.role().includes(needed)));
     }
 
     /** Returns the highest role held anywhere. It does not imply access to any particular scope. */

@@ -1,7 +1,9 @@
 package dev.roster.server.api.security;
 
 import dev.roster.api.security.Identity;
+import dev.roster.api.security.Permissions;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Grants;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
@@ -11,6 +13,17 @@ import org.springframework.web.bind.annotation.RestController;
 /** Returns the caller's authenticated identity and rights. */
 @RestController
 final class IdentityController {
+    private final Grants grants;
+
+    IdentityController(Grants grants) {
+        this.grants = grants;
+    }
+
+    @GetMapping("/api/v1/identity/permissions")
+    @RequiresRole(Role.NONE)
+    Permissions permissions(Caller caller, ReadOptions options) {
+        return new PermissionReport(caller, grants.names(caller)).of(identity(caller, options));
+    }
 
     /** Accepts and ignores the read options that clients send with every read: the caller is already known. */
     @GetMapping("/api/v1/identity")

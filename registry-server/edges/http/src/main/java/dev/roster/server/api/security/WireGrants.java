@@ -100,7 +100,7 @@ final class WireGrants {
         };
     }
 
-    private static @Nullable Kind kind(Grant.@Nullable Kind kind) {
+    static @Nullable Kind kind(Grant.@Nullable Kind kind) {
         return switch (kind) {
             case null -> null;
             case SERVICES -> Kind.SERVICES;
