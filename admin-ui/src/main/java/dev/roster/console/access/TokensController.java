@@ -16,6 +16,7 @@ import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.Arrays;
@@ -113,10 +114,10 @@ class TokensController {
     }
 
     @PostMapping("/{id}/narrow")
-    String narrow(@PathVariable String id, Api api, RedirectAttributes redirect) {
+    String narrow(@PathVariable String id, Api api, WayBack back, RedirectAttributes redirect) {
         api.tell(ApiCall.post("/tokens/{id}/narrowing", id));
         Flash.done(redirect, "tokens.narrowed");
-        return "redirect:/console/tokens";
+        return back.or("/console/tokens");
     }
 
     @GetMapping("/{id}/revoke")
@@ -128,7 +129,7 @@ class TokensController {
     }
 
     @PostMapping("/{id}/revoke")
-    String revoke(@PathVariable String id, Api api, RedirectAttributes redirect) {
+    String revoke(@PathVariable String id, Api api, WayBack back, RedirectAttributes redirect) {
         try {
             api.tell(ApiCall.delete("/tokens/{id}", id));
         } catch (RefusedException e) {
@@ -137,7 +138,7 @@ class TokensController {
             }
         }
         Flash.done(redirect, "tokens.revoked");
-        return "redirect:/console/tokens";
+        return back.or("/console/tokens");
     }
 
     private String page(Api api, @Nullable String cursor, Model model) {

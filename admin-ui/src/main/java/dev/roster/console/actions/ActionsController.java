@@ -9,11 +9,13 @@ import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.services.Followers;
 import dev.roster.console.services.Services;
 import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Objects;
@@ -90,7 +92,7 @@ class ActionsController {
     String act(@PathVariable String ns, @PathVariable String service,
             @RequestParam(name = "do", defaultValue = "") String what, @RequestParam(defaultValue = "") String step,
             Choice choice, Wish wish, ConsoleUser user, Api api, Model model, HttpServletResponse response,
-            RedirectAttributes redirect) {
+            WayBack back, RedirectAttributes redirect) {
         Found found = find(ns, service, what, choice, api, model);
         if (found == null) {
             return "console/actions/nothing";
@@ -120,12 +122,12 @@ class ActionsController {
             response.setStatus(400);
             return page(found, wish, Flaw.of(e, "reason"), api, model);
         }
-        redirect.addAttribute("ns", ns).addAttribute("service", service);
-        return told(found.decision, result, redirect);
+        return told(found, result, back, redirect);
     }
 
     /** Leads to where one sees what has become of it. */
-    private static String told(Decision decision, BulkResult result, RedirectAttributes redirect) {
+    private static String told(Found found, BulkResult result, WayBack back, RedirectAttributes redirect) {
+        Decision decision = found.decision;
         int count = result.changes().size();
         Instance first = count == 0 ? null : result.changes().getFirst().after();
         InstanceOverride word = first == null ? null : first.override();
@@ -137,7 +139,10 @@ class ActionsController {
         long ready = result.changes().stream().map(BulkResult.Change::after).filter(Objects::nonNull)
                 .filter(after -> after.status().isHealthy()).count();
         Flash.done(redirect, "act." + decision.key() + ".done", count, ready);
-        return "redirect:/console/ns/{ns}/services/{service}";
+        String service = Address.of(found.ns, "services", found.service.service()).path();
+        return decision == Decision.REMOVE
+                ? back.or(service, service + "/actions", service + "/instances")
+                : back.or(service, service + "/actions");
     }
 
     /** What a request is about; null if there is nothing to do, which the model explains then. */

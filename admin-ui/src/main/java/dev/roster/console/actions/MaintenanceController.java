@@ -10,6 +10,7 @@ import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.services.Services;
 import dev.roster.console.session.Rights;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -96,7 +97,7 @@ class MaintenanceController {
     @PostMapping
     String act(@PathVariable String ns, @RequestParam Map<String, String> typed,
             Rights rights, Api api, Model model,
-            HttpServletResponse response, RedirectAttributes redirect) {
+            HttpServletResponse response, WayBack back, RedirectAttributes redirect) {
         Fields fields = new Fields(typed);
         List<String> hosts = hosts(fields);
         boolean ends = fields.get("do").equals("end");
@@ -115,7 +116,7 @@ class MaintenanceController {
                         api).size()).sum();
                 Flash.done(redirect, ends ? "maintenance.end.done" : "maintenance.begin.done", String.join(", ", hosts),
                         changed);
-                return "redirect:/console/ns/{ns}/maintenance";
+                return back.or("/console/ns/{ns}/maintenance");
             } catch (RefusedException e) {
                 model.addAttribute("problem", fields.refused(e));
                 response.setStatus(e.status());

@@ -14,6 +14,7 @@ import dev.roster.console.layout.Download;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.session.Rights;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.ZoneOffset;
@@ -94,10 +95,10 @@ class ClusterController {
     }
 
     @PostMapping("/leases")
-    String release(Api api, RedirectAttributes redirect) {
+    String release(Api api, WayBack back, RedirectAttributes redirect) {
         api.tell(ApiCall.post("/cluster/leases/release"));
         Flash.done(redirect, "cluster.release.done");
-        return "redirect:/console/cluster";
+        return back.or("/console/cluster");
     }
 
     /** Null if the leader has gone just now. */

@@ -7,6 +7,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -30,7 +31,7 @@ class FinalizeController {
 
     @PostMapping
     String finalizeUpgrade(Rights rights, Api api, Model model, HttpServletResponse response,
-            RedirectAttributes redirect) {
+            WayBack back, RedirectAttributes redirect) {
         try {
             api.tell(ApiCall.post("/cluster/finalize"));
         } catch (RefusedException e) {
@@ -41,6 +42,6 @@ class FinalizeController {
             return preview(rights, api, model.addAttribute("refusal", e.problem()));
         }
         Flash.done(redirect, "cluster.finalize.done");
-        return "redirect:/console/cluster";
+        return back.or("/console/cluster");
     }
 }

@@ -7,6 +7,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.Set;
@@ -50,7 +51,7 @@ class MembersController {
     @PostMapping
     String change(@RequestParam(name = "do", defaultValue = "") String what,
             @RequestParam(defaultValue = "") String member, Rights rights, Api api, Model model,
-            HttpServletResponse response, RedirectAttributes redirect) {
+            HttpServletResponse response, WayBack back, RedirectAttributes redirect) {
         MemberChange change = MemberChange.of(what).orElse(null);
         if (change == null) {
             return BACK;
@@ -66,6 +67,6 @@ class MembersController {
         }
         String done = "cluster." + change.key() + ".done";
         Flash.done(redirect, done, member.strip());
-        return BACK;
+        return back.or("/console/cluster");
     }
 }

@@ -11,6 +11,7 @@ import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Objects;
@@ -116,7 +117,8 @@ class InterventionController {
             } else if (Question.carryOut(question.call().query("reason", question.needsReason() ? reason : null), api,
                     model, response)) {
                 Flash.done(redirect, question.key() + ".done", question.name());
-                return "redirect:" + back;
+                return new WayBack(web.getRequest(), response).or(back,
+                        web.getRequest().getRequestURI().replaceFirst("/remove$", ""));
             }
         }
         model.addAttribute("question", question).addAttribute("reason", reason).addAttribute("back", back)

@@ -15,6 +15,7 @@ import dev.roster.console.layout.Shell;
 import dev.roster.console.layout.Shells;
 import dev.roster.console.problems.NoSuchPageException;
 import dev.roster.console.session.Rights;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Objects;
@@ -115,7 +116,7 @@ class EnvironmentPagesController {
     @PostMapping("/{environment}/delete")
     String delete(@PathVariable String environment, @RequestParam(defaultValue = "") String confirm, Api api,
             Model model,
-            HttpServletResponse response, RedirectAttributes redirect) {
+            HttpServletResponse response, WayBack back, RedirectAttributes redirect) {
         if (!environment.equals(confirm.strip())) {
             response.setStatus(400);
             model.addAttribute("mistyped", true);
@@ -123,7 +124,7 @@ class EnvironmentPagesController {
         }
         api.tell(ApiCall.delete(ONE, environment).query("confirm", environment));
         Flash.done(redirect, "namespaces.delete.done", environment);
-        return LIST;
+        return back.or("/console/namespaces", "/console/namespaces/" + environment, "/console/ns/" + environment);
     }
 
     @GetMapping("/{environment}/undelete")
@@ -133,10 +134,10 @@ class EnvironmentPagesController {
     }
 
     @PostMapping("/{environment}/undelete")
-    String undelete(@PathVariable String environment, Api api, RedirectAttributes redirect) {
-        Environment back = api.ask(ApiCall.post(ONE + "/undelete", environment), Environment.class);
-        Flash.done(redirect, "namespaces.undelete.done", back.name());
-        return LIST;
+    String undelete(@PathVariable String environment, Api api, WayBack back, RedirectAttributes redirect) {
+        Environment undeleted = api.ask(ApiCall.post(ONE + "/undelete", environment), Environment.class);
+        Flash.done(redirect, "namespaces.undelete.done", undeleted.name());
+        return back.or("/console/namespaces", "/console/namespaces/new");
     }
 
     private static void show(String environment, Api api, Model model) {

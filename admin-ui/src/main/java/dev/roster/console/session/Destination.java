@@ -41,7 +41,8 @@ public final class Destination {
 
     /** The page from which {@code request} comes; the start if the browser does not say, or if that is the answer to a form like it. */
     public static String before(HttpServletRequest request) {
-        String referrer = request.getHeader(HttpHeaders.REFERER);
+        String carried = request.getParameter("returnTo");
+        String referrer = carried == null || carried.isEmpty() ? request.getHeader(HttpHeaders.REFERER) : carried;
         String page = referrer == null ? START : referrer.replaceFirst("^https?://[^/]+", "");
         return page.equals(request.getRequestURI()) ? START : checked(page);
     }

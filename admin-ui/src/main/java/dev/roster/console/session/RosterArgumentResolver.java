@@ -25,6 +25,7 @@ final class RosterArgumentResolver implements HandlerMethodArgumentResolver {
     public boolean supportsParameter(MethodParameter parameter) {
         return parameter.getParameterType() == Api.class
                 || parameter.getParameterType() == Rights.class || parameter.getParameterType() == ConsoleSession.class
+                || parameter.getParameterType() == WayBack.class
                 || (parameter.getParameterType() == ConsoleUser.class
                         && parameter.getParameterAnnotations().length == 0);
     }
@@ -40,6 +41,9 @@ final class RosterArgumentResolver implements HandlerMethodArgumentResolver {
             return PresentRights.require(user,
                     Objects.requireNonNull(request.getNativeRequest(HttpServletRequest.class)),
                     gateway);
+        }
+        if (parameter.getParameterType() == WayBack.class) {
+            return Objects.requireNonNull(Objects.requireNonNull(container).getDefaultModel().get("wayBack"));
         }
         if (parameter.getParameterType() == ConsoleSession.class) {
             return ConsoleSession.of(Objects.requireNonNull(request.getNativeRequest(HttpServletRequest.class)))
