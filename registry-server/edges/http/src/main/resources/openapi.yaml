@@ -4534,9 +4534,10 @@ paths:
       tags: [configuration]
       summary: Create a change set
       description: |
-        It is open and empty. A namespace has at most 200 that are neither published nor abandoned. Role editor.
+        It is open, with a draft for each of `changes`. A namespace has at most 200 that are neither published nor abandoned. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/compareSecrets'
       requestBody:
         required: true
         content:
@@ -4636,6 +4637,7 @@ paths:
         - $ref: '#/components/parameters/item'
         - $ref: '#/components/parameters/ifMatch'
         - $ref: '#/components/parameters/compareSecrets'
+        - {name: reopen, in: query, description: 'Reopens a change set that is not open in the same step, which discards its verdicts and its schedule', schema: {type: boolean, default: false}}
       requestBody:
         required: true
         content:
@@ -4778,8 +4780,9 @@ paths:
         - `schedule`: the same at `publishAt`, in the name of the caller. If it cannot be published then, `failure` says why and it
           is what it was before. One in review stays there, and keeps the time
         - `abandon`: not finished → abandoned; its drafts are dropped
+        - `comment`: in any state, without `If-Match`; the number and the verdicts stay
         
-        Role editor.
+        Role reader to comment as a user, otherwise editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/changeSet'
@@ -11663,6 +11666,18 @@ components:
           description: Only if the store is 80 % full, or the disk nearly full. Lists the three largest that the caller may read
           $ref: '#/components/schemas/ClusterSpace'
         applications: {$ref: '#/components/schemas/ApplicationListing', description: 'Absent unless they were asked for'}
+        tasks: {type: array, items: {$ref: '#/components/schemas/ReviewTask'}, description: 'Up to 100 changes that wait for the caller, the longest waiting first'}
+    ReviewTask:
+      type: object
+      required: [namespace, kind, number, title, author, since]
+      properties:
+        namespace: {type: string}
+        kind: {type: string, description: '`correct` your rejected change set, `publish` an approved one, `review` one, `reply` to a comment, or review an `emergency`'}
+        number: {type: integer, format: int64, description: 'The id of the change set, or the version of the emergency'}
+        title: {type: string, description: 'The title of the change set, or the item of the emergency'}
+        author: {type: string}
+        since: {type: string, format: date-time}
+        comment: {$ref: '#/components/schemas/HistoryEntry', description: 'The last comment of another user that the caller has not responded to'}
     Finding:
       type: object
       description: Something that needs attention. It has one of concern, item, changeSet, lock, regression, failure, rollback, token, store and gitFailure; a failure may also have a regression.
@@ -12095,6 +12110,7 @@ components:
         reviewedBy: {type: string, description: Who has looked at it afterwards; not there while it waits for that}
         reviewedAt: {type: string, format: date-time}
         comment: {type: string, description: The review comment}
+        actions: {type: array, items: {type: string}, description: '`review` if the caller may review it; only in the list of those that wait'}
     EmergencyPublicationPage:
       type: object
       required: [revision, items]
@@ -12985,6 +13001,7 @@ components:
       properties:
         title: {type: string, minLength: 1, maxLength: 200, description: What it is about; required}
         description: {type: string, maxLength: 4000}
+        changes: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/ConfigChangeRequest'}, description: 'Its first drafts; if one is rejected, nothing is created'}
     ChangeSetStatus: {type: string, enum: [open, in_review, approved, rejected, scheduled, published, abandoned]}
     ChangeSetSummary:
       type: object
@@ -13002,6 +13019,7 @@ components:
         items: {type: array, items: {type: string}, description: 'Names of the items that it is to change or has changed'}
         approvals: {type: integer, format: int32, description: 'How many reviewers agree'}
         failure: {type: string, description: 'Why it was not published at its time, absent if that did not happen since it was changed'}
+        actions: {type: array, items: {type: string}, description: 'As in a change set; only in the list of change sets'}
     ChangeSetSummaryPage:
       type: object
       required: [revision, items]
@@ -13031,6 +13049,12 @@ components:
         published: {type: array, items: {$ref: '#/components/schemas/PublishedDraft'}}
         history: {type: array, items: {$ref: '#/components/schemas/HistoryEntry'}, description: 'What was decided about it, oldest first; only when a single one is read'}
         secret: {$ref: '#/components/schemas/ProposedSecret'}
+        actions:
+          type: array
+          items: {type: string}
+          description: >-
+            What the caller may do with it now; only when it is read. The actions of `actOnChangeSet`, `save_draft`, `remove_draft`,
+            and `publish_in_emergency` if only an emergency publishes it. A publication can still fail because of a draft
     ChangeSetDraft:
       type: object
       required: [name, action, baseVersion, savedBy, savedAt]
@@ -13075,7 +13099,7 @@ components:
       additionalProperties: false
       properties:
         action: {$ref: '#/components/schemas/ChangeSetAction', description: Needed}
-        comment: {type: string, maxLength: 500, description: 'Why; to approve or reject'}
+        comment: {type: string, maxLength: 500, description: 'Why; to approve, reject or comment'}
         publishAt: {type: string, format: date-time, description: 'At most 366 days ahead; to schedule, or to request a review'}
         items: {type: array, minItems: 1, items: {type: string}, description: 'Names of the items to publish, by default all'}
         emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace requires, in one line; to publish, for admins of the namespace'}

@@ -293,7 +293,7 @@ public final class FakeRoster implements Gateway {
         return new GlobalOverview(1, all.size(), 0, NONE, List.of(),
                 all.stream().skip(Integer.parseInt(query.getOrDefault("offset", "0")))
                         .limit(Integer.parseInt(query.getOrDefault("limit", "100"))).toList(),
-                null, null);
+                null, null, null);
     }
 
     private void fail() {

@@ -26,12 +26,14 @@ import org.jspecify.annotations.Nullable;
  * @param published what was published of it
  * @param history what was decided about it, oldest first; only when a single one is read
  * @param secret the change that it makes in place of drafts, null if it changes items
+ * @param actions what the caller may do with it now: the actions of {@link ChangeSetActionRequest},
+ *     {@code publish_in_emergency}, {@code save_draft} and {@code remove_draft}; only when it is read
  */
 public record ChangeSet(String namespace, long id, long number, String title, @Nullable String description,
         Status status, String author, Instant createdAt, String updatedBy, Instant updatedAt,
         List<ChangeSetDraft> drafts, List<ChangeSetVerdict> verdicts, @Nullable Instant publishAt,
         @Nullable String scheduledBy, @Nullable String failure, List<PublishedDraft> published,
-        @Nullable List<HistoryEntry> history, @Nullable ProposedSecret secret) {
+        @Nullable List<HistoryEntry> history, @Nullable ProposedSecret secret, @Nullable List<String> actions) {
 
     public ChangeSet {
         drafts = List.copyOf(drafts);

@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param items names of the items that it is to change or has changed
  * @param approvals how many reviewers have approved
  * @param failure why it was not published at its scheduled time, null if that did not happen since it was changed
+ * @param actions as {@link ChangeSet#actions}; only in the list of change sets
  */
 public record ChangeSetSummary(String namespace, long id, long number, String title, ChangeSet.Status status,
         String author, Instant updatedAt, int drafts, @Nullable Instant publishAt, @Nullable List<String> items,
-        @Nullable Integer approvals, @Nullable String failure) {
+        @Nullable Integer approvals, @Nullable String failure, @Nullable List<String> actions) {
     public ChangeSetSummary {
         items = items == null ? null : List.copyOf(items);
     }

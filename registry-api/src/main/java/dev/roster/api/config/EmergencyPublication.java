@@ -1,6 +1,7 @@
 package dev.roster.api.config;
 
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param reviewedBy who reviewed it afterwards, null while the review is pending
  * @param reviewedAt when, null while it waits
  * @param comment the reviewer's comment, null if none
+ * @param actions {@code review} if the caller may review it; only in the list of those that wait
  */
 public record EmergencyPublication(String namespace, String name, long version, String reason, String publishedBy,
         Instant publishedAt, @Nullable Long changeSet, @Nullable String reviewedBy, @Nullable Instant reviewedAt,
-        @Nullable String comment) {}
+        @Nullable String comment, @Nullable List<String> actions) {}

@@ -214,6 +214,7 @@ import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.ReaderHit;
 import dev.roster.api.overview.RecentChanges;
 import dev.roster.api.overview.RequestCharts;
+import dev.roster.api.overview.ReviewTask;
 import dev.roster.api.overview.SearchResult;
 import dev.roster.api.registry.BulkRequest;
 import dev.roster.api.registry.BulkResult;
@@ -411,7 +412,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             SearchResult.class, ReaderHit.class, Overview.class, RecentChanges.class, Activity.class,
             RequestCharts.class,
             ServiceHistory.class, ServiceDependencies.class,
-            GlobalOverview.class, ProtocolListing.class, AgentListing.class, ControllerListing.class,
+            GlobalOverview.class, ReviewTask.class, ProtocolListing.class, AgentListing.class, ControllerListing.class,
             ApplyRequest.class, ApplyResult.class, ManifestFiles.class, SignOfLife.class,
             ClusterUsage.class, ClusterSpace.class, SpaceUse.class,
             BackupContents.class, BackupStatus.class,

@@ -78,7 +78,8 @@ class DashboardPagesTest extends ConsoleTest {
         assertThat(all.findings()).extracting(Finding::name).containsExactly("orders", "limits");
         assertThat(overview("&findings=1&limit=0")).usingRecursiveComparison().ignoringFields("revision")
                 .isEqualTo(
-                        new GlobalOverview(0, 1, 1, all.counts(), all.findings().subList(0, 1), List.of(), null, null));
+                        new GlobalOverview(0, 1, 1, all.counts(), all.findings().subList(0, 1), List.of(), null, null,
+                                List.of()));
     }
 
     @ParameterizedTest

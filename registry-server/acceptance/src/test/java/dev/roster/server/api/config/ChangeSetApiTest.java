@@ -47,7 +47,8 @@ class ChangeSetApiTest extends ServerTest {
         assertThat(published.status()).isEqualTo(Status.PUBLISHED);
         assertThat(published.published()).singleElement().satisfies(one -> assertThat(one.version()).isEqualTo(1));
         assertThat(read(send(asAdmin(namespace + "/configs/orders")), ConfigItem.class).content()).isEqualTo("a: 1\n");
-        assertThat(read(send(asAdmin(path)), ChangeSet.class)).usingRecursiveComparison().ignoringFields("history")
+        assertThat(read(send(asAdmin(path)), ChangeSet.class)).usingRecursiveComparison()
+                .ignoringFields("history", "actions")
                 .isEqualTo(published);
         assertProblem(act(path, 5, "{\"action\":\"reopen\"}"), 409, "conflict");
     }

@@ -113,9 +113,19 @@ public sealed class ConfigException extends ReportedException {
         private final String line;
 
         InvalidDocumentException(DocumentError flaw, String line) {
-            super("line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem(), report("", flaw, line));
+            this("", flaw, line);
+        }
+
+        private InvalidDocumentException(String place, DocumentError flaw, String line) {
+            super("line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem(),
+                    report(place, flaw, line));
             this.flaw = flaw;
             this.line = line;
+        }
+
+        /** Returns the same failure for one of a list of changes. */
+        public InvalidDocumentException inChange(int index) {
+            return new InvalidDocumentException("changes[" + index + "].", flaw, line);
         }
 
         /** Returns the first error. */

@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.NothingToReviewException;
 import dev.roster.server.config.ConfigException.OwnReviewException;
+import dev.roster.server.problem.ReportedException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Accounts;
 import dev.roster.server.security.AuditContext;
@@ -111,17 +112,14 @@ public final class Emergencies {
      * @throws OwnReviewException if the caller has published it
      */
     public Unreviewed review(Caller caller, ItemKey item, long version, @Nullable String comment) {
-        caller.requirePerson();
-        caller.require(Role.EDITOR, item.place());
+        requireReviewer(caller, item);
         Publication.checkComment(comment);
         return OptimisticChange.byThePresent(store, view -> {
             KeyValue stored = view.find(ConfigKeys.unreviewed(item, version))
                     .orElseThrow(() -> new NothingToReviewException(item, version));
             Unreviewed before = read(stored);
             Accounts.requireStored(view, caller);
-            if (SamePersonRule.read(view).matches(view, before.emergency().by(), caller.name())) {
-                throw new OwnReviewException(item, version);
-            }
+            requireOther(view, caller, before);
             Unreviewed after = new Unreviewed(item, version, before.emergency(), before.at(),
                     new Review(caller.name(), comment, clock.instant()));
             AuditContext.note("version " + version + " of item " + item, "published without review by "
@@ -136,6 +134,28 @@ public final class Emergencies {
                             ? Optional.of(after)
                             : Optional.empty();
         }).orElseThrow(() -> ConfigException.contended(item));
+    }
+
+    /** Returns whether {@link #review} would accept the caller. */
+    public boolean mayReview(Caller caller, Unreviewed version) {
+        try {
+            requireReviewer(caller, version.item());
+            requireOther(store.view(), caller, version);
+            return true;
+        } catch (ReportedException _) {
+            return false;
+        }
+    }
+
+    private static void requireReviewer(Caller caller, ItemKey item) {
+        caller.requirePerson();
+        caller.require(Role.EDITOR, item.place());
+    }
+
+    private static void requireOther(ReadView view, Caller caller, Unreviewed version) {
+        if (SamePersonRule.read(view).matches(view, version.emergency().by(), caller.name())) {
+            throw new OwnReviewException(version.item(), version.version());
+        }
     }
 
     /** Rejects an emergency publication if too many await review. */

@@ -58,9 +58,14 @@ public record Emergency(String by, String reason, long changeSet, boolean onCall
         if (reason == null) {
             return null;
         }
+        authorize(caller, namespace);
+        return new Emergency(caller.name(), checked("emergency", reason), changeSet);
+    }
+
+    /** Requires a caller who may publish in an emergency. */
+    public static void authorize(Caller caller, NamespaceName namespace) {
         caller.requirePerson();
         caller.require(Role.ADMIN, AccessScope.of(namespace));
-        return new Emergency(caller.name(), checked("emergency", reason), changeSet);
     }
 
     /**

@@ -48,7 +48,7 @@ final class ChangeSetActionController {
     }
 
     @PostMapping(path = "/api/v1/namespaces/{namespace}/change-sets/{changeSet}/actions", consumes = MediaType.APPLICATION_JSON_VALUE)
-    @RequiresRole(Role.EDITOR)
+    @RequiresRole(Role.READER)
     @Heavy
     @Confirmable
     @Audited("config.change-set-action")
@@ -57,8 +57,11 @@ final class ChangeSetActionController {
             @RequestBody ChangeSetActionRequest request) {
         AuditContext.addToTarget("step", request.action());
         ChangeSetKey key = ChangeSetController.key(namespace, changeSet);
-        var changed = VersionTag.changeSeen(ifMatch,
-                () -> sets.get(caller, key).number(), seen -> act(caller, key, seen, request));
+        // A comment changes nothing that its author would have to have seen.
+        var changed = request.action() == ChangeSetActionRequest.Action.COMMENT
+                ? act(caller, key, 0, request)
+                : VersionTag.changeSeen(ifMatch, () -> sets.get(caller, key).number(),
+                        seen -> act(caller, key, seen, request));
         return ChangeSetController.answer(HttpStatus.OK, fence.current(), changed);
     }
 

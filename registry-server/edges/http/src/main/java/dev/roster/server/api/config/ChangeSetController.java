@@ -18,10 +18,13 @@ import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Cursor;
+import dev.roster.server.web.Heavy;
 import dev.roster.server.web.PageQuery;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -48,16 +51,19 @@ final class ChangeSetController {
 
     @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
+    @Heavy
     @Audited("config.create-change-set")
     ResponseEntity<ChangeSet> create(Caller caller, @PathVariable String namespace,
-            @RequestBody ChangeSetRequest request) {
+            @RequestParam(defaultValue = "true") boolean compareSecrets, @RequestBody ChangeSetRequest request) {
         NamespaceName where = new NamespaceName(namespace);
         String title = request.title();
         if (title == null) {
             throw ProblemException.invalidArgument("title", null, "1 to " + About.MAX_TITLE + " characters");
         }
-        dev.roster.server.config.changeset.ChangeSet made = sets.create(caller, where,
-                new About(title, request.description()));
+        dev.roster.server.config.changeset.ChangeSet made = sets.create(
+                compareSecrets ? caller : caller.withoutSecrets(), where,
+                new About(title, request.description()),
+                PublicationReader.changes(where, Objects.requireNonNullElse(request.changes(), List.of())));
         return answer(HttpStatus.CREATED, fence.current(), made);
     }
 
@@ -79,7 +85,9 @@ final class ChangeSetController {
                 query.limit(), from);
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(page.revision()))
-                .body(new Page<>(page.revision(), page.sets().stream().map(ChangeSetRecords::summary).toList(),
+                .body(new Page<>(page.revision(),
+                        page.sets().stream().map(set -> ChangeSetRecords.summary(set, sets.actions(caller, set)))
+                                .toList(),
                         next(page)));
     }
 
@@ -91,7 +99,7 @@ final class ChangeSetController {
         long revision = fence.await(options.linearizable(), options.minRevision());
         var set = sets.get(caller, key);
         return ResponseEntity.ok().headers(answer(HttpStatus.OK, revision, set).getHeaders())
-                .body(ChangeSetRecords.set(set, sets.history(set)));
+                .body(ChangeSetRecords.set(set, sets.history(set), sets.actions(caller, set)));
     }
 
     static ChangeSetKey key(String namespace, long id) {

@@ -57,7 +57,8 @@ final class DraftController {
     ResponseEntity<ChangeSet> save(Caller authenticated, @PathVariable String namespace, @PathVariable long changeSet,
             @PathVariable String item,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
-            @RequestParam(defaultValue = "true") boolean compareSecrets, @RequestBody DraftRequest request) {
+            @RequestParam(defaultValue = "true") boolean compareSecrets,
+            @RequestParam(defaultValue = "false") boolean reopen, @RequestBody DraftRequest request) {
         Caller caller = compareSecrets ? authenticated : authenticated.withoutSecrets();
         ChangeSetKey key = ChangeSetController.key(namespace, changeSet);
         ItemName name = new ItemName(item);
@@ -65,7 +66,7 @@ final class DraftController {
                 request.format(), request.content(), request.toVersion(), request.comment());
         ItemChange draft = PublicationReader.change("", key.namespace(), change);
         dev.roster.server.config.changeset.ChangeSet saved = VersionTag.changeSeen(ifMatch,
-                () -> sets.get(caller, key).number(), seen -> sets.saveDraft(caller, key, seen, draft));
+                () -> sets.get(caller, key).number(), seen -> sets.saveDraft(caller, key, seen, draft, reopen));
         return ChangeSetController.answer(HttpStatus.OK, fence.current(), saved);
     }
 

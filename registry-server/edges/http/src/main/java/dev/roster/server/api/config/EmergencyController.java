@@ -15,6 +15,7 @@ import dev.roster.server.web.Audited;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
+import java.util.List;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -42,7 +43,9 @@ final class EmergencyController {
         fence.await(options.linearizable(), options.minRevision());
         Waiting waiting = emergencies.waiting(caller, where);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(waiting.revision())).body(new Page<>(
-                waiting.revision(), waiting.versions().stream().map(ConfigRecords::emergency).toList(), null));
+                waiting.revision(), waiting.versions().stream().map(one -> ConfigRecords.emergency(one,
+                        emergencies.mayReview(caller, one) ? List.of("review") : List.of())).toList(),
+                null));
     }
 
     @PostMapping(path = "/api/v1/namespaces/{namespace}/configs/{item}/versions/{version}/review", consumes = MediaType.APPLICATION_JSON_VALUE)

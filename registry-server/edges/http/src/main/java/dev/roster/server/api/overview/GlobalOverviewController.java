@@ -6,7 +6,9 @@ import dev.roster.api.overview.OverviewCounts;
 import dev.roster.server.api.wire.SpaceRecords;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.capacity.SpaceCensus;
+import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
+import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.environment.Environment;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.namespaces.Environments;
@@ -53,10 +55,12 @@ final class GlobalOverviewController {
     private final SpaceCensus census;
     private final ReadFence fence;
     private final ActivityRecords activity;
+    private final ReviewTasks tasks;
 
     GlobalOverviewController(NamespaceSummaries summaries, Environments environments, SpaceCensus census,
             ReadFence fence,
-            ActivityRecords activity) {
+            ActivityRecords activity, ChangeSets sets, Emergencies emergencies) {
+        this.tasks = new ReviewTasks(sets, emergencies);
         this.activity = activity;
         this.census = census;
         this.summaries = summaries;
@@ -107,7 +111,8 @@ final class GlobalOverviewController {
                         : NamespaceApplications.list(
                                 all.stream().map(one -> summaries.applications(caller, one.name(), one.summary()))
                                         .toList(),
-                                applicationContains.toLowerCase(Locale.ROOT), applicationOffset, applications));
+                                applicationContains.toLowerCase(Locale.ROOT), applicationOffset, applications),
+                tasks.of(caller, all));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 

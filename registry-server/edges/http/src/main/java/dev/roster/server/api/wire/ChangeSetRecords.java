@@ -13,6 +13,7 @@ import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
 import dev.roster.server.config.changeset.ChangeSet.Schedule;
+import dev.roster.server.config.changeset.ChangeSetAction;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.reference.SecretChange;
@@ -27,7 +28,7 @@ public final class ChangeSetRecords {
 
     /** Returns a change set, without its documents. */
     public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set) {
-        return set(set, null);
+        return set(set, null, null);
     }
 
     public static HistoryEntry entry(Decision decision) {
@@ -38,7 +39,8 @@ public final class ChangeSetRecords {
                 step == null ? null : step.percent());
     }
 
-    public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set, @Nullable List<Decision> history) {
+    public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set, @Nullable List<Decision> history,
+            @Nullable List<ChangeSetAction> actions) {
         SecretChange secret = set.about().secret();
         ChangeSetKey key = set.key();
         Schedule schedule = set.schedule();
@@ -57,17 +59,28 @@ public final class ChangeSetRecords {
                         ? null
                         : new ProposedSecret(secret.name().path(),
                                 SecretChangeRequest.Action.valueOf(secret.action().name()),
-                                secret.baseNumber(), secret.fields(), secret.sharedWith()));
+                                secret.baseNumber(), secret.fields(), secret.sharedWith()),
+                names(actions));
+    }
+
+    private static @Nullable List<String> names(@Nullable List<ChangeSetAction> actions) {
+        return actions == null ? null : actions.stream().map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
     }
 
     /** Returns a change set as a list shows it. */
     public static ChangeSetSummary summary(dev.roster.server.config.changeset.ChangeSet set) {
+        return summary(set, null);
+    }
+
+    public static ChangeSetSummary summary(dev.roster.server.config.changeset.ChangeSet set,
+            @Nullable List<ChangeSetAction> actions) {
         ChangeSetKey key = set.key();
         Schedule schedule = set.schedule();
         return new ChangeSetSummary(key.namespace().value(), key.id(), set.number(), set.about().title(), status(set),
                 set.author(), set.updatedAt(), set.drafts().size(), schedule == null ? null : schedule.at(),
                 set.items().stream().map(ItemName::value).toList(),
-                (int) set.verdicts().stream().filter(verdict -> verdict.counts()).count(), set.failure());
+                (int) set.verdicts().stream().filter(verdict -> verdict.counts()).count(), set.failure(),
+                names(actions));
     }
 
     /** Returns a draft, with its document if one is given. */

@@ -18,6 +18,7 @@ import dev.roster.server.config.effective.ConfigSearch.SearchPage;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.registry.Origin;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Maps configuration to API records. */
@@ -69,12 +70,16 @@ public final class ConfigRecords {
 
     /** Returns a version that was published without review. */
     public static EmergencyPublication emergency(Unreviewed version) {
+        return emergency(version, null);
+    }
+
+    public static EmergencyPublication emergency(Unreviewed version, @Nullable List<String> actions) {
         Review review = version.review();
         long changeSet = version.emergency().changeSet();
         return new EmergencyPublication(version.item().namespace().value(), version.item().name().value(),
                 version.version(), version.emergency().reason(), version.emergency().by(), version.at(),
                 changeSet == 0 ? null : changeSet, review == null ? null : review.by(),
-                review == null ? null : review.at(), review == null ? null : review.comment());
+                review == null ? null : review.at(), review == null ? null : review.comment(), actions);
     }
 
     /** Returns a warning about a document that is accepted nonetheless. */

@@ -5,6 +5,7 @@ import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
 import dev.roster.server.config.changeset.ChangeSet.Hold;
 import dev.roster.server.config.changeset.ChangeSet.Verdict;
+import dev.roster.server.config.changeset.ChangeSetException.NotApprovedException;
 import dev.roster.server.history.Decision;
 import dev.roster.server.security.BlockIndex;
 import dev.roster.server.security.PersonId;
@@ -111,6 +112,13 @@ final class Approvals {
     /** Returns whether a set has the approvals that it needs to be published. */
     static boolean suffice(ReadView view, ChangeSet set, ReviewRules rules) {
         return !rules.reviewRequired() || count(view, set, rules) >= rules.approvals();
+    }
+
+    static void require(ReadView view, ChangeSet set) {
+        ReviewRules rules = NamespaceRules.read(view, set.key().namespace());
+        if (!suffice(view, set, rules)) {
+            throw new NotApprovedException(set.key(), count(view, set, rules), rules.approvals());
+        }
     }
 
     /** Returns whether the user who did something to a change set at a time has been deleted since. */

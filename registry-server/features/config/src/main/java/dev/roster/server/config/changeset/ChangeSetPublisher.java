@@ -22,7 +22,6 @@ import dev.roster.server.config.changeset.ChangeSetException.ChangeSetMismatchEx
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetNotFoundException;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetStateException;
 import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundException;
-import dev.roster.server.config.changeset.ChangeSetException.NotApprovedException;
 import dev.roster.server.config.reference.SecretChange;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.history.Decision;
@@ -75,11 +74,6 @@ public final class ChangeSetPublisher {
 
     private static final int MAX_FAILURE_CHARACTERS = 1000;
 
-    private static final Set<Status> PUBLISHABLE = Set.of(Status.OPEN, Status.APPROVED);
-
-    /** An emergency also bypasses a pending review; a rejected change set must be reopened first. */
-    private static final Set<Status> URGENT = Set.of(Status.OPEN, Status.IN_REVIEW, Status.APPROVED);
-
     private final Store store;
     private final ConfigReleases releases;
     private final InstantSource clock;
@@ -124,11 +118,8 @@ public final class ChangeSetPublisher {
             if (set.number() != expectedNumber) {
                 throw new ChangeSetMismatchException(key, set.number());
             }
-            if (emergency == null) {
-                ChangeSetReviews.requireStatus(set, PUBLISHABLE, "open or approved");
-            } else {
-                ChangeSetReviews.requireStatus(set, URGENT, "open, in review or approved");
-            }
+            (emergency == null ? ChangeSetAction.PUBLISH : ChangeSetAction.PUBLISH_IN_EMERGENCY).require(view, caller,
+                    set);
         });
     }
 
@@ -148,9 +139,7 @@ public final class ChangeSetPublisher {
         caller.requireSomewhere(Role.EDITOR, key.namespace(), Kind.ITEMS);
         return releases.commit(view -> {
             ChangeSet set = ChangeSetUpdate.read(view, key);
-            ChangeSetUpdate.requireAll(caller, Role.EDITOR, set);
-            ChangeSetReviews.requireStatus(set, PUBLISHABLE, "open or approved");
-            requireApproved(view, set);
+            ChangeSetAction.PUBLISH.require(view, caller, set);
             if (set.drafts().size() != 1 || !(Drafts.change(view, set, chosen(set, Set.of(item))
                     .getFirst()) instanceof ItemChange.Publish document)) {
                 throw new ChangeSetStateException(key, set.status(), "with one draft, which publishes " + item);
@@ -180,17 +169,13 @@ public final class ChangeSetPublisher {
     public ChangeSet schedule(Caller caller, ChangeSetKey key, long expectedNumber, Instant at) {
         Instant now = clock.instant();
         Schedule schedule = checkedSchedule(caller, at, now);
-        return confirming(caller, key, () -> ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
-            if (set.status() == Status.IN_REVIEW) {
-                return ChangeSetUpdate.of(set.with(Status.IN_REVIEW, caller.name(), now).withSchedule(schedule))
-                        .decided(view, Decision.Kind.SCHEDULED, caller.name(), schedule.at().toString());
-            }
-            ChangeSetReviews.requireStatus(set, PUBLISHABLE, "open, in review or approved");
-            requireDrafts(set);
-            requireApproved(view, set);
-            return ChangeSetUpdate.scheduled(set, schedule, caller.name(), now).decided(view, Decision.Kind.SCHEDULED,
-                    caller.name(), schedule.at().toString());
-        }));
+        return confirming(caller, key, () -> ChangeSetUpdate.commit(store, caller, ChangeSetAction.SCHEDULE, key,
+                expectedNumber, (view, set) -> {
+                    ChangeSetUpdate update = set.status() == Status.IN_REVIEW
+                            ? ChangeSetUpdate.of(set.with(Status.IN_REVIEW, caller.name(), now).withSchedule(schedule))
+                            : ChangeSetUpdate.scheduled(set, schedule, caller.name(), now);
+                    return update.decided(view, Decision.Kind.SCHEDULED, caller.name(), schedule.at().toString());
+                }));
     }
 
     /** Runs a step that schedules a change set. Its deletions are confirmed now, since no user is there when it is due. */
@@ -245,6 +230,7 @@ public final class ChangeSetPublisher {
                         if (whyHeld(view, set, schedule).isPresent()) {
                             throw new ChangeSetMismatchException(key, set.number());
                         }
+                        Approvals.require(view, set);
                     }));
         } catch (ChangeSetMismatchException | ChangeSetNotFoundException e) {
             return Optional.empty();
@@ -286,10 +272,6 @@ public final class ChangeSetPublisher {
             ChangeSet set = ChangeSetUpdate.read(view, key);
             ChangeSetUpdate.requireAll(author, Role.EDITOR, set);
             check.check(view, set);
-            requireDrafts(set);
-            if (emergency == null) {
-                requireApproved(view, set);
-            }
             return set;
         };
         SecretChange secret = ChangeSetUpdate.find(store.view(), key)
@@ -423,19 +405,6 @@ public final class ChangeSetPublisher {
     private static void requireDue(ChangeSet set, Schedule schedule) {
         if (set.status() != Status.SCHEDULED || !schedule.equals(set.schedule())) {
             throw new ChangeSetMismatchException(set.key(), set.number());
-        }
-    }
-
-    private static void requireDrafts(ChangeSet set) {
-        if (!set.hasChanges()) {
-            throw new ChangeSetStateException(set.key(), set.status(), "with a draft");
-        }
-    }
-
-    private static void requireApproved(ReadView view, ChangeSet set) {
-        ReviewRules rules = NamespaceRules.read(view, set.key().namespace());
-        if (!Approvals.suffice(view, set, rules)) {
-            throw new NotApprovedException(set.key(), Approvals.count(view, set, rules), rules.approvals());
         }
     }
 

@@ -13,11 +13,11 @@ import dev.roster.server.history.Decision.Kind;
 import dev.roster.server.history.DecisionHistory;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.security.Role;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
@@ -25,13 +25,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The review workflow of change sets. Thread-safe. Every method blocks on the store, requires the editor role and the
- * expected number of the change set, and throws {@link ChangeSetStateException} if the change set is in the wrong
- * state.
+ * The review workflow of change sets. Thread-safe. Every method blocks on the store, and requires what its
+ * {@link ChangeSetAction} does.
  */
 public final class ChangeSetReviews {
     private final Store store;
@@ -61,14 +59,9 @@ public final class ChangeSetReviews {
         ChangeSet.Schedule schedule = publishAt == null
                 ? null
                 : ChangeSetPublisher.checkedSchedule(caller, publishAt, clock.instant());
-        return move(caller, key, expectedNumber, Kind.PROPOSED, null, Set.of(Status.OPEN), "open, with a draft",
-                (set, now) -> {
-                    if (!set.hasChanges()) {
-                        throw new ChangeSetStateException(key, set.status(), "open, with a draft");
-                    }
-                    return set.with(Status.IN_REVIEW, caller.name(), now).withVerdicts(List.of())
-                            .withSchedule(schedule);
-                });
+        return move(caller, ChangeSetAction.REQUEST_REVIEW, key, expectedNumber, Kind.PROPOSED, null,
+                (set, now) -> set.with(Status.IN_REVIEW, caller.name(), now).withVerdicts(List.of())
+                        .withSchedule(schedule));
     }
 
     /**
@@ -76,23 +69,12 @@ public final class ChangeSetReviews {
      * publication time is still in the future.
      *
      * @param comment optional, at most {@value Publication#MAX_COMMENT_CHARACTERS} characters
-     * @throws OwnApprovalException if the caller wrote part of it and the namespace does not allow that
+     * @throws ChangeSetException.OwnApprovalException if the caller wrote part of it and the namespace does not allow that
      */
     public ChangeSet approve(Caller caller, ChangeSetKey key, long expectedNumber, @Nullable String comment) {
-        caller.requirePerson();
         Publication.checkComment(comment);
-        return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
+        return ChangeSetUpdate.commit(store, caller, ChangeSetAction.APPROVE, key, expectedNumber, (view, set) -> {
             ReviewRules rules = NamespaceRules.read(view, key.namespace());
-            // An approval stops counting when its user is deleted or blocked.
-            if (set.status() != Status.APPROVED || Approvals.suffice(view, set, rules)) {
-                requireStatus(set, Set.of(Status.IN_REVIEW), "in review");
-            }
-            Optional.ofNullable(set.about().secret()).ifPresent(secret -> secret.requireCurrent(view));
-            if (!rules.ownApproval()) {
-                Approvals.findAuthor(view, set, caller.name()).ifPresent(author -> {
-                    throw new OwnApprovalException(key, caller.name(), author);
-                });
-            }
             Instant now = clock.instant();
             List<Verdict> verdicts = verdicts(set, new Verdict(caller.name(), true, comment, now));
             ChangeSet judged = set.withVerdicts(verdicts);
@@ -126,24 +108,26 @@ public final class ChangeSetReviews {
      */
     public ChangeSet reject(Caller caller, ChangeSetKey key, long expectedNumber, @Nullable String comment) {
         Publication.checkComment(comment);
-        return move(caller, key, expectedNumber, Kind.REJECTED, comment, Set.of(Status.IN_REVIEW, Status.APPROVED),
-                "in review or approved",
+        return move(caller, ChangeSetAction.REJECT, key, expectedNumber, Kind.REJECTED, comment,
                 (set, now) -> set.with(Status.REJECTED, caller.name(), now)
                         .withVerdicts(verdicts(set, new Verdict(caller.name(), false, comment, now))));
     }
 
     /** Reopens a change set for editing and discards its verdicts. */
     public ChangeSet reopen(Caller caller, ChangeSetKey key, long expectedNumber) {
-        return move(caller, key, expectedNumber, Kind.REOPENED, null,
-                Set.of(Status.IN_REVIEW, Status.APPROVED, Status.REJECTED, Status.SCHEDULED),
-                "in review, approved, rejected or scheduled",
-                (set, now) -> set.with(Status.OPEN, caller.name(), now).withVerdicts(List.of()));
+        return ChangeSetUpdate.commit(store, caller, ChangeSetAction.REOPEN, key, expectedNumber,
+                (view, set) -> reopened(view, set, caller.name(), clock.instant()));
+    }
+
+    /** An approval covers only what was read, so drafts change only in an open change set, which has none. */
+    static ChangeSetUpdate reopened(ReadView view, ChangeSet set, String by, Instant now) {
+        return new ChangeSetUpdate(set.with(Status.OPEN, by, now).withVerdicts(List.of()), List.of(), unscheduled(set))
+                .decided(view, Kind.REOPENED, by, null);
     }
 
     /** Abandons a change set and deletes its drafts. */
     public ChangeSet abandon(Caller caller, ChangeSetKey key, long expectedNumber) {
-        return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
-            requireNotFinal(set);
+        return ChangeSetUpdate.commit(store, caller, ChangeSetAction.ABANDON, key, expectedNumber, (view, set) -> {
             List<Operation> further = new ArrayList<>(unscheduled(set));
             further.add(new DeleteKeys(ChangeSetKeys.open(key)));
             further.add(new DeleteKeys(ChangeSetKeys.drafts(key)));
@@ -155,7 +139,7 @@ public final class ChangeSetReviews {
 
     /** Adds a comment to the history of a change set. Its number stays, so no reviewer has to read it again. */
     public ChangeSet comment(Caller caller, ChangeSetKey key, @Nullable String comment) {
-        caller.requireSomewhere(Role.EDITOR, key.namespace(), AccessScope.Kind.ITEMS);
+        caller.requireSomewhere(ChangeSetAction.COMMENT.role(caller), key.namespace(), AccessScope.Kind.ITEMS);
         Publication.checkComment(comment);
         if (comment == null || comment.isBlank()) {
             throw new InvalidArgumentException("comment", comment, "a text");
@@ -163,12 +147,7 @@ public final class ChangeSetReviews {
         DecisionHistory history = ChangeSetKeys.history(key);
         return OptimisticChange.byThePresent(store, view -> {
             ChangeSet set = ChangeSetUpdate.read(view, key);
-            ChangeSetUpdate.requireAll(caller, Role.EDITOR, set);
-            // Comments must not push the approvals out.
-            if (view.count(history.keys()) >= DecisionHistory.KEPT / 2) {
-                throw new ChangeSetStateException(key, set.status(),
-                        "with fewer than " + DecisionHistory.KEPT / 2 + " comments and decisions");
-            }
+            ChangeSetAction.COMMENT.require(view, caller, set);
             Txn txn = new Txn(List.of(history.unchanged(view), ChangeSetUpdate.unchanged(view, key)),
                     history.append(view, Decision.of(view, Kind.COMMENTED, caller.name(), clock.instant(), comment)),
                     List.of());
@@ -184,15 +163,9 @@ public final class ChangeSetReviews {
         return schedule == null ? List.of() : List.of(new DeleteKeys(ChangeSetKeys.due(schedule.at(), set.key())));
     }
 
-    static void requireNotFinal(ChangeSet set) {
-        if (set.status().isFinal()) {
-            throw new ChangeSetStateException(set.key(), set.status(), "neither published nor abandoned");
-        }
-    }
-
-    static void requireStatus(ChangeSet set, Set<Status> allowed, String needed) {
-        if (!allowed.contains(set.status())) {
-            throw new ChangeSetStateException(set.key(), set.status(), needed);
+    static void requireOpen(ChangeSet set) {
+        if (set.status() != Status.OPEN) {
+            throw new ChangeSetStateException(set.key(), set.status(), "open");
         }
     }
 
@@ -201,13 +174,11 @@ public final class ChangeSetReviews {
         ChangeSet apply(ChangeSet set, Instant now);
     }
 
-    private ChangeSet move(Caller caller, ChangeSetKey key, long expectedNumber, Kind kind, @Nullable String comment,
-            Set<Status> allowed, String needed, Move move) {
-        return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
-            requireStatus(set, allowed, needed);
-            return new ChangeSetUpdate(move.apply(set, clock.instant()), List.of(), unscheduled(set)).decided(view,
-                    kind, caller.name(), comment);
-        });
+    private ChangeSet move(Caller caller, ChangeSetAction action, ChangeSetKey key, long expectedNumber, Kind kind,
+            @Nullable String comment, Move move) {
+        return ChangeSetUpdate.commit(store, caller, action, key, expectedNumber,
+                (view, set) -> new ChangeSetUpdate(move.apply(set, clock.instant()), List.of(), unscheduled(set))
+                        .decided(view, kind, caller.name(), comment));
     }
 
     /** Returns the verdicts with the given one replacing any earlier one by the same reviewer. */

@@ -57,6 +57,12 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
                         .toList());
     }
 
+    /** Returns this update together with one that was computed from its result. */
+    ChangeSetUpdate then(ChangeSetUpdate later) {
+        return new ChangeSetUpdate(later.next, Stream.concat(compares.stream(), later.compares.stream()).toList(),
+                Stream.concat(further.stream(), later.further.stream()).toList());
+    }
+
     /** Returns the update that schedules a change set. */
     static ChangeSetUpdate scheduled(ChangeSet set, ChangeSet.Schedule schedule, String by, Instant now) {
         return of(set.with(ChangeSet.Status.SCHEDULED, by, now).withSchedule(schedule),
@@ -90,11 +96,13 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
      * Commits an update for a caller, who must be an editor of every item because the set is published as a whole.
      *
      * @throws dev.roster.server.security.AccessException.ForbiddenException if they are not
+     * @throws ChangeSetException if the action is not possible now
      */
-    static ChangeSet commit(Store store, Caller caller, ChangeSetKey key, long expectedNumber, Decider decision) {
+    static ChangeSet commit(Store store, Caller caller, ChangeSetAction action, ChangeSetKey key, long expectedNumber,
+            Decider decision) {
         caller.requireSomewhere(Role.EDITOR, key.namespace(), Kind.ITEMS);
         return commit(store, key, expectedNumber, (view, set) -> {
-            requireAll(caller, Role.EDITOR, set);
+            action.require(view, caller, set);
             Accounts.requireStored(view, caller);
             return decision.decide(view, set);
         });

@@ -3,6 +3,7 @@ package dev.roster.server.config.changeset;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
@@ -140,7 +141,14 @@ public final class ChangeSets {
             ChangeSet set = empty(view, caller, namespace, about, status);
             List<ChangeSetUpdate> updates = new ArrayList<>();
             for (ItemChange change : changes) {
-                updates.add(withDraft(view, set, change, caller));
+                if (set.find(change.item().name()).isPresent()) {
+                    throw new InvalidArgumentException("changes", change.item().name(), "each item only once");
+                }
+                try {
+                    updates.add(withDraft(view, set, change, caller));
+                } catch (InvalidDocumentException e) {
+                    throw e.inChange(updates.size());
+                }
                 set = updates.getLast().next();
             }
             updates.add(new ChangeSetUpdate(set, List.of(), further.apply(view)));
@@ -183,6 +191,24 @@ public final class ChangeSets {
     /** Returns what was decided about a change set, oldest first. */
     public List<Decision> history(ChangeSet set) {
         return ChangeSetKeys.history(set.key()).read(store.view());
+    }
+
+    /** Returns what the caller may do with a change set now. An emergency is listed only if nothing else publishes it. */
+    public List<ChangeSetAction> actions(Caller caller, ChangeSet set) {
+        ReadView view = store.view();
+        ChangeSet stored = ChangeSetUpdate.find(view, set.key()).orElse(set);
+        List<ChangeSetAction> actions = new ArrayList<>(List.of(ChangeSetAction.values()));
+        actions.removeIf(action -> !action.isAllowed(view, caller, stored));
+        if (actions.contains(ChangeSetAction.PUBLISH)) {
+            actions.remove(ChangeSetAction.PUBLISH_IN_EMERGENCY);
+        }
+        return actions;
+    }
+
+    /** Returns what a pending change set waits for from the caller. */
+    public Optional<ChangeSetTask> task(Caller caller, ChangeSetKey key) {
+        ReadView view = store.view();
+        return ChangeSetUpdate.find(view, key).flatMap(set -> ChangeSetTask.of(view, caller, set));
     }
 
     /** The change set that has published a version, and who wrote it. */
@@ -277,14 +303,29 @@ public final class ChangeSets {
      * metadata may have changed.
      *
      * @throws dev.roster.server.config.ConfigException.InvalidDocumentException if the document would not be published
-     * @throws ChangeSetStateException unless the change set is open
+     * @throws ChangeSetException.ChangeSetStateException unless the change set is open
      * @throws InvalidArgumentException if it would have too many or too large drafts
      */
     public ChangeSet saveDraft(Caller caller, ChangeSetKey key, long expectedNumber, ItemChange change) {
+        return saveDraft(caller, key, expectedNumber, change, false);
+    }
+
+    /**
+     * Saves a draft, as above.
+     *
+     * @param reopen whether to reopen a change set that is not open; it keeps its approvals if the draft is rejected
+     */
+    public ChangeSet saveDraft(Caller caller, ChangeSetKey key, long expectedNumber, ItemChange change,
+            boolean reopen) {
         requireEditable(caller, key.namespace(), change);
-        return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
-            requireOpen(set);
-            return withDraft(view, set.with(Status.OPEN, caller.name(), clock.instant()), change, caller);
+        return ChangeSetUpdate.commit(store, caller, ChangeSetAction.SAVE_DRAFT, key, expectedNumber, (view, set) -> {
+            if (!reopen) {
+                ChangeSetReviews.requireOpen(set);
+            }
+            ChangeSetUpdate open = set.status() == Status.OPEN
+                    ? ChangeSetUpdate.of(set.with(Status.OPEN, caller.name(), clock.instant()))
+                    : ChangeSetReviews.reopened(view, set, caller.name(), clock.instant());
+            return open.then(withDraft(view, open.next(), change, caller));
         });
     }
 
@@ -301,9 +342,7 @@ public final class ChangeSets {
      * @param caller null for the server
      */
     ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change, @Nullable Caller caller) {
-        if (set.about().secret() != null) {
-            throw new InvalidArgumentException("changeSet", set.key().id(), "a change set of items; this one changes a secret");
-        }
+        Drafts.requireOfItems(set);
         SecretVault.Sealed sealed = sealed(view, set, change, rules.judge(view, caller));
         Draft draft = Drafts.of(change, sealed.content(), set.updatedBy(), set.updatedAt());
         List<DraftEntry> drafts = new ArrayList<>(set.drafts());
@@ -352,13 +391,12 @@ public final class ChangeSets {
     /**
      * Takes an item out of a change set.
      *
-     * @throws ChangeSetStateException unless the change set is open
+     * @throws ChangeSetException.ChangeSetStateException unless the change set is open
      * @throws DraftNotFoundException if it has no draft of the item
      */
     public ChangeSet removeDraft(Caller caller, ChangeSetKey key, long expectedNumber, ItemName item) {
         caller.require(Role.EDITOR, new ItemKey(key.namespace(), item).place());
-        return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
-            requireOpen(set);
+        return ChangeSetUpdate.commit(store, caller, ChangeSetAction.REMOVE_DRAFT, key, expectedNumber, (view, set) -> {
             DraftEntry draft = set.find(item).orElseThrow(() -> new DraftNotFoundException(key, item));
             List<DraftEntry> drafts = new ArrayList<>(set.drafts());
             drafts.remove(draft);
@@ -401,12 +439,6 @@ public final class ChangeSets {
         List<KeyValue> all = view.read(ChangeSetKeys.sets(namespace), Integer.MAX_VALUE).keys();
         return all.stream().limit(Math.max(0, all.size() + 1 - KEPT)).map(found -> ChangeSetKeys.readSet(found.key()))
                 .filter(key -> view.find(ChangeSetKeys.open(key)).isEmpty()).findFirst();
-    }
-
-    private static void requireOpen(ChangeSet set) {
-        if (set.status() != Status.OPEN) {
-            throw new ChangeSetStateException(set.key(), set.status(), "open");
-        }
     }
 
     private static void checkSize(List<DraftEntry> drafts) {

@@ -1,5 +1,6 @@
 package dev.roster.server.config.changeset;
 
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
@@ -66,6 +67,13 @@ final class Drafts {
                 .orElse(null));
     }
 
+    static void requireOfItems(ChangeSet set) {
+        if (set.about().secret() != null) {
+            throw new InvalidArgumentException("changeSet", set.key().id(),
+                    "a change set of items; this one changes a secret");
+        }
+    }
+
     /** Returns the stored draft of an item if it has secrets, else null. */
     static @Nullable Publication withSecrets(ReadView view, ChangeSet set, ItemName item) {
         return set.find(item).map(DraftEntry::format)
@@ -84,7 +92,8 @@ final class Drafts {
                 String content = Objects.requireNonNull(read(view, set, entry.item()).content());
                 Expectation expected = base == null ? new Expectation.Absent() : new Expectation.Version(base);
                 yield isRepair(view, set, entry)
-                        ? new ItemChange.Repair(item, new Publication(format, content, entry.comment(), false), expected)
+                        ? new ItemChange.Repair(item, new Publication(format, content, entry.comment(), false),
+                                expected)
                         : new ItemChange.Publish(item, new Publication(format, content, entry.comment()), expected);
             }
             case ROLL_BACK -> new ItemChange.RollBack(item, base, Objects.requireNonNull(entry.toVersion()),

@@ -113,7 +113,7 @@ public final class WorkingCopies {
 
     private Txn update(ReadView view, Caller caller, Copy copy, ItemChange change) {
         ChangeSetUpdate.requireAll(caller, Role.EDITOR, copy.set);
-        ChangeSetReviews.requireStatus(copy.set, Set.of(Status.OPEN), "open");
+        ChangeSetReviews.requireOpen(copy.set);
         requireOwn(copy);
         return sets.withDraft(view, copy.set.with(Status.OPEN, caller.name(), clock.instant()), change, caller)
                 .transaction(view);
