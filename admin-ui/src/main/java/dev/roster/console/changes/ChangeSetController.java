@@ -6,7 +6,6 @@ import dev.roster.api.config.ChangeSetActionRequest.Action;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.secrets.NamedSecret;
 import dev.roster.api.secrets.ProposedSecret;
-import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.editor.Impact;
 import dev.roster.console.gateway.Api;
@@ -16,7 +15,6 @@ import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.layout.Slice;
 import dev.roster.console.session.ConsoleUser;
-import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.EnumSet;
 import java.util.List;
@@ -60,19 +58,16 @@ class ChangeSetController {
     String show(@PathVariable String ns, @PathVariable long id,
             @RequestParam(name = "do", defaultValue = "") String step,
             @RequestParam(defaultValue = "") String item, @RequestParam(defaultValue = "0") int from, ConsoleUser user,
-            Rights rights, Api api, Model model) {
+            Api api, Model model) {
         ChangeSet set = api.ask(ApiCall.get(SET, ns, id), ChangeSet.class);
         List<Draft> drafts = Draft.of(set, api);
         Slice<DraftView> views = DraftView.page(set, drafts, from, api);
-        boolean edits = rights.maySome(Permission.EDIT_ITEMS, ns)
-                && drafts.stream().allMatch(draft -> rights.may(Permission.EDIT_ITEMS, ns, draft.name()));
         ProposedSecret secret = set.secret();
         boolean outdated = secret != null
                 && api.all(ApiCall.get("/namespaces/{namespace}/secrets", ns), NamedSecret.class)
                         .anyMatch(one -> one.path().equals(secret.path()) && one.number() != secret.baseNumber());
         Progress progress = new Progress(set, Progress.rules(ns, api), drafts, outdated,
-                views.items().stream().filter(view -> !view.check().publishable()).count(), user.name(), edits,
-                rights.may(Permission.ADMINISTER, ns));
+                views.items().stream().filter(view -> !view.check().publishable()).count(), user.name());
         model.addAttribute("set", set).addAttribute("progress", progress).addAttribute("views", views);
         model.addAttribute("question", progress.offers(step, item) ? step : null).addAttribute("item", item);
         model.addAttribute("impact", progress.finished() ? Impact.NONE : DraftView.impact(set, drafts, api));
@@ -104,14 +99,14 @@ class ChangeSetController {
     @PostMapping
     String act(@PathVariable String ns, @PathVariable long id, @RequestParam(name = "do") String step,
             @RequestParam long number, @RequestParam(defaultValue = "") String item, Typed typed, ConsoleUser user,
-            Rights rights, Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
+            Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
         ApiCall call = step.equals("remove") && item.matches(Documents.NAME)
                 ? ApiCall.delete(SET + "/drafts/{item}", ns, id, item)
                 : ApiCall.post(SET + "/actions", ns, id).body(request(step, item, typed));
         if (!isConfirmed(ns, id, step, item, typed, api)) {
             response.setStatus(HttpStatus.CONFLICT.value());
             model.addAttribute("unconfirmed", true);
-            return show(ns, id, step, item, 0, user, rights, api, model);
+            return show(ns, id, step, item, 0, user, api, model);
         }
         try {
             api.tell(call.replacing(number));
@@ -119,8 +114,9 @@ class ChangeSetController {
             return "redirect:/console/ns/{ns}/changes/{id}";
         } catch (RefusedException e) {
             Forms.showRefusal(e, model, response);
-            model.addAttribute("seen", number).addAttribute("untimely", step.equals("schedule") && e.status() == 400);
-            return show(ns, id, step, item, 0, user, rights, api, model);
+            model.addAttribute("seen", step.equals("comment") ? null : number).addAttribute("untimely",
+                    step.equals("schedule") && e.status() == 400);
+            return show(ns, id, step, item, 0, user, api, model);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.roster.console.changes;
 
-import dev.roster.api.Page;
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSet.Status;
 import dev.roster.api.config.ChangeSetRequest;
@@ -13,7 +12,6 @@ import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Slice;
 import jakarta.servlet.http.HttpServletResponse;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -33,9 +31,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/console/ns/{ns}/changes")
 class ChangesController {
     private static final int NAMES = 3;
-
-    /** The largest page of the API. A namespace keeps 1,200 change sets at most, so two pages hold all. */
-    private static final int MAX_PAGE = 1000;
 
     private static final List<Status> UNDER_WAY = List.of(Status.IN_REVIEW, Status.APPROVED, Status.REJECTED,
             Status.SCHEDULED, Status.OPEN);
@@ -67,7 +62,8 @@ class ChangesController {
     String list(@PathVariable String ns, @RequestParam(defaultValue = "") String show,
             @RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "0") int from, Api api,
             Model model) {
-        List<ChangeSetSummary> all = sets(ns, api);
+        List<ChangeSetSummary> all = api
+                .all(ApiCall.get("/namespaces/{namespace}/change-sets", ns), ChangeSetSummary.class).toList();
         String wanted = q.strip().toLowerCase(Locale.ROOT);
         List<ChangeSetSummary> found = all.stream()
                 .filter(set -> (set.id() + " " + set.title() + " " + set.author() + " " + String.join(" ", items(set)))
@@ -113,17 +109,5 @@ class ChangesController {
 
     private static List<String> items(ChangeSetSummary set) {
         return Objects.requireNonNullElse(set.items(), List.of());
-    }
-
-    private static List<ChangeSetSummary> sets(String ns, Api api) {
-        List<ChangeSetSummary> sets = new ArrayList<>();
-        String cursor = null;
-        do {
-            Page<ChangeSetSummary> page = api.list(ApiCall.get("/namespaces/{namespace}/change-sets", ns)
-                    .query("limit", MAX_PAGE).query("cursor", cursor), ChangeSetSummary.class);
-            sets.addAll(page.items());
-            cursor = page.nextCursor();
-        } while (cursor != null);
-        return sets;
     }
 }

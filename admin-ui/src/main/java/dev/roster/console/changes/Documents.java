@@ -4,6 +4,7 @@ import dev.roster.api.config.ChangeSetDraft;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.client.ApiCall;
+import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import java.util.List;
@@ -44,6 +45,12 @@ record Documents(String ns, Api api) {
         return ifThere(() -> api.list(history, ConfigVersion.class).items()).orElse(List.of()).stream()
                 .filter(each -> each.version() <= version && each.action() != ConfigVersion.Action.STAGED).findFirst()
                 .flatMap(each -> version(item, each.action() == ConfigVersion.Action.DELETED ? 0 : each.version()));
+    }
+
+    /** What a version has changed; nothing if it or the one before is no longer kept. A deletion has no document. */
+    Optional<DiffView> change(String item, long version) {
+        return version(item, version).or(() -> liveAt(item, version).filter(String::isEmpty))
+                .flatMap(after -> liveAt(item, version - 1).map(before -> DiffView.between(before, after, false)));
     }
 
     /** Nothing if the draft was removed or published meanwhile. */

@@ -5,6 +5,7 @@ import dev.roster.api.config.ChangeSetDraft;
 import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.PublishRequest;
+import dev.roster.api.config.PublishedDraft;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.editor.Impact;
@@ -15,14 +16,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A draft as a reviewer reads it.
+ * A draft as a reviewer reads it, or the version that it has become.
  *
+ * @param draft null once it is published
+ * @param published null until then
  * @param diff null if one of the documents is no longer kept
  */
-record DraftView(Draft draft, @Nullable DiffView diff, ConfigCheck check) {
+record DraftView(@Nullable Draft draft, @Nullable PublishedDraft published, @Nullable DiffView diff,
+        ConfigCheck check) {
     /** Each draft takes three calls. */
     private static final int MAX_DRAFTS = 20;
 
@@ -32,31 +37,38 @@ record DraftView(Draft draft, @Nullable DiffView diff, ConfigCheck check) {
 
     private static final ConfigCheck FINE = new ConfigCheck(true, List.of());
 
-    /** Reads as many drafts as fit on a page. */
+    /** Reads as many drafts, and then published versions, as fit on a page. */
     static Slice<DraftView> page(ChangeSet set, List<Draft> drafts, int from, Api api) {
         Documents documents = new Documents(set.namespace(), api);
-        Slice<Draft> wanted = Slice.of(drafts, from, MAX_DRAFTS);
+        List<Supplier<DraftView>> all = new ArrayList<>();
+        drafts.forEach(draft -> all.add(() -> of(set, draft, documents)));
+        set.published().forEach(one -> all
+                .add(() -> new DraftView(null, one, documents.change(one.name(), one.version()).orElse(null), FINE)));
+        Slice<Supplier<DraftView>> wanted = Slice.of(all, from, MAX_DRAFTS);
         List<DraftView> views = new ArrayList<>();
         int lines = 0;
         int characters = 0;
-        for (Draft draft : wanted.items()) {
-            String before = draft.saved().action() == ConfigChangeRequest.Action.UNDELETE
-                    ? ""
-                    : documents.version(draft.name(), draft.saved().baseVersion()).orElse(null);
-            String after = after(set, draft.saved(), documents).orElse(null);
-            if (before == null || after == null) {
-                views.add(new DraftView(draft, null, FINE));
-                continue;
-            }
-            DiffView diff = DiffView.between(before, after, false);
-            views.add(new DraftView(draft, diff, draft.writes() ? check(set, draft.saved(), after, api) : FINE));
-            lines += diff.added() + diff.removed();
-            characters += before.length() + after.length();
-            if (lines >= MAX_LINES || characters >= MAX_CHARACTERS) {
-                break;
+        while (views.size() < wanted.items().size() && lines < MAX_LINES && characters < MAX_CHARACTERS) {
+            views.add(wanted.items().get(views.size()).get());
+            DiffView diff = views.getLast().diff;
+            if (diff != null) {
+                lines += diff.added() + diff.removed();
+                characters += diff.before().length() + diff.after().length();
             }
         }
         return new Slice<>(views, wanted.from(), wanted.total());
+    }
+
+    private static DraftView of(ChangeSet set, Draft draft, Documents documents) {
+        ChangeSetDraft saved = draft.saved();
+        String before = documents
+                .version(draft.name(), saved.action() == ConfigChangeRequest.Action.UNDELETE ? 0 : saved.baseVersion())
+                .orElse(null);
+        String after = after(set, saved, documents).orElse(null);
+        return before == null || after == null
+                ? new DraftView(draft, null, null, FINE)
+                : new DraftView(draft, null, DiffView.between(before, after, false),
+                        draft.writes() ? check(set, saved, after, documents.api()) : FINE);
     }
 
     /** Covers the drafts of all pages, since they are published together. */

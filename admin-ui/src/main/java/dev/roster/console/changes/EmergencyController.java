@@ -8,7 +8,6 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Slice;
-import java.util.List;
 import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -27,11 +26,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class EmergencyController {
     private static final int CARDS = 50;
 
-    private static List<EmergencyPublication> waiting(String ns, Api api) {
-        return api.list(ApiCall.get("/namespaces/{namespace}/emergency-publications", ns), EmergencyPublication.class)
-                .items();
-    }
-
     private static Optional<DiffView> difference(EmergencyPublication one, Documents documents) {
         return documents.liveAt(one.name(), one.version() - 1).flatMap(
                 before -> documents.liveAt(one.name(), one.version())
@@ -41,7 +35,10 @@ class EmergencyController {
     /** The first of a page comes with what it changed. */
     @GetMapping
     String list(@PathVariable String ns, @RequestParam(defaultValue = "0") int from, Api api, Model model) {
-        Slice<EmergencyPublication> waiting = Slice.of(waiting(ns, api), from, CARDS);
+        Slice<EmergencyPublication> waiting = Slice.of(
+                api.list(ApiCall.get("/namespaces/{namespace}/emergency-publications", ns), EmergencyPublication.class)
+                        .items(),
+                from, CARDS);
         model.addAttribute("waiting", waiting);
         if (waiting.total() > 0) {
             model.addAttribute("diff", difference(waiting.items().getFirst(), new Documents(ns, api)).orElse(null));

@@ -2,22 +2,20 @@ package dev.roster.console.changes;
 
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSet.Status;
+import dev.roster.api.config.ChangeSetVerdict;
 import dev.roster.api.config.PublishRules;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import java.util.List;
 
 /**
- * How far a change set is, what is missing, and what one user can do about it.
+ * How far a change set is, and what is missing. The server says what the user may do.
  *
  * @param secretOutdated whether its secret has been changed since it was proposed
  * @param failing how many of the drafts that were checked would be refused
- * @param edits whether the user may change all of its items
- * @param admin whether the user is an admin of the namespace
  */
 record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, boolean secretOutdated, long failing,
-        String user, boolean edits,
-        boolean admin) {
+        String user) {
 
     static PublishRules rules(String ns, Api api) {
         return api.ask(ApiCall.get("/namespaces/{namespace}/publish-rules", ns), PublishRules.class);
@@ -36,8 +34,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, boolean s
         }
         return switch (set.status()) {
             case OPEN -> rules.reviewRequired() ? "unasked" : "ready";
-            case IN_REVIEW -> approves() ? "yours" : "others";
-            case APPROVED -> missing() == 0 ? "ready" : approves() ? "yours" : "others";
+            case IN_REVIEW, APPROVED -> missing() == 0 ? "ready" : awaitsUser() ? "yours" : "others";
             case REJECTED -> "rejected";
             case SCHEDULED -> missing() > 0 ? "short" : "scheduled";
             case PUBLISHED -> "published";
@@ -68,8 +65,12 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, boolean s
     }
 
     public long approvals() {
-        return set.verdicts().stream()
-                .filter(verdict -> verdict.approved() && verdict.held() == null && counts(verdict.reviewer())).count();
+        return approvers().size();
+    }
+
+    private List<String> approvers() {
+        return set.verdicts().stream().filter(verdict -> verdict.approved() && verdict.held() == null)
+                .map(ChangeSetVerdict::reviewer).toList();
     }
 
     /** How many approvals are missing. A review ends with an approval, even if the rules have come to ask for fewer. */
@@ -95,75 +96,30 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, boolean s
         return drafts.stream().mapToInt(Draft::clients).max().orElse(0);
     }
 
-    public boolean writes() {
-        return edits && is(Status.OPEN) && set.secret() == null;
+    public boolean may(String action) {
+        return set.actions() != null && set.actions().contains(action);
     }
 
-    private boolean hasChanges() {
-        return !drafts.isEmpty() || (set.secret() != null && !secretOutdated);
-    }
-
-    /** Not while a draft has to be edited, which would drop the review. */
-    public boolean asks() {
-        return edits && is(Status.OPEN) && hasChanges() && stale() == 0 && failing == 0;
-    }
-
-    public boolean approves() {
-        boolean given = set.verdicts().stream()
-                .anyMatch(verdict -> verdict.reviewer().equals(user) && !"deleted".equals(verdict.held()));
-        return edits && !secretOutdated && needsReview() && counts(user)
-                && (!given || approvals() >= rules.approvals());
-    }
-
-    public boolean rejects() {
-        return edits && is(Status.IN_REVIEW, Status.APPROVED) && counts(user);
-    }
-
-    /** Whether the user waits for reviewers, and cannot be one. */
-    public boolean waits() {
-        return needsReview() && !counts(user);
-    }
-
-    /** Whether the user may publish those drafts that nothing is in the way of. */
-    public boolean publishesSome() {
-        return edits && is(Status.OPEN, Status.APPROVED) && missing() == 0 && hasChanges();
-    }
-
-    public boolean publishes() {
-        return publishesSome() && !blocked();
+    /** Whether the user's approval would bring it further. */
+    public boolean awaitsUser() {
+        return may("approve") && (!approvers().contains(user) || approvals() >= rules.approvals());
     }
 
     /** Whether it can become a gray release. */
     public boolean stepwise() {
-        return publishes() && drafts.size() == 1 && drafts.getFirst().writes() && drafts.getFirst().present() != null;
-    }
-
-    public boolean schedules() {
-        return (publishesSome() || (edits && is(Status.IN_REVIEW))) && stale() == 0 && !secretOutdated;
+        return drafts.size() == 1 && drafts.getFirst().writes() && drafts.getFirst().present() != null;
     }
 
     /** Whether the user can take a step that is asked about first; {@code item} is empty unless the step is about a draft. */
     public boolean offers(String step, String item) {
         boolean drafted = drafts.stream().anyMatch(draft -> draft.name().equals(item));
         return switch (step) {
-            case "abandon" -> edits && !finished();
-            case "reopen" -> edits && !finished() && !is(Status.OPEN);
-            case "remove" -> writes() && drafted;
-            case "part" -> publishesSome() && drafted && drafts.size() > 1;
-            case "emergency" -> admin && rules.reviewRequired() && missing() > 0 && hasChanges() && !blocked()
-                    && is(Status.OPEN, Status.IN_REVIEW, Status.APPROVED);
+            case "abandon", "reopen" -> may(step);
+            case "remove" -> may("remove_draft") && drafted;
+            case "part" -> may("publish") && drafted && drafts.size() > 1;
+            case "emergency" -> may("publish_in_emergency") && !blocked();
             default -> false;
         };
-    }
-
-    /** An approved set needs it again when an approval is held, or the policy asks for more. */
-    private boolean needsReview() {
-        return is(Status.IN_REVIEW) || (is(Status.APPROVED) && missing() > 0);
-    }
-
-    private boolean counts(String reviewer) {
-        return rules.ownApproval() || (!set.author().equals(reviewer)
-                && set.drafts().stream().noneMatch(draft -> draft.savedBy().equals(reviewer)));
     }
 
     private boolean is(Status... any) {

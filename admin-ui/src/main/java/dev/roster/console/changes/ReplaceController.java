@@ -1,11 +1,9 @@
 package dev.roster.console.changes;
 
 import dev.roster.api.config.ChangeSet;
-import dev.roster.api.config.ChangeSetActionRequest;
 import dev.roster.api.config.ChangeSetRequest;
 import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.DraftRequest;
 import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.editor.Impact;
@@ -22,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -37,8 +36,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 @RequestMapping("/console/ns/{ns}/replace")
 class ReplaceController {
-    private static final String SETS = "/namespaces/{namespace}/change-sets";
-
     /** An item and the version of it that the preview showed. */
     private static final Pattern CHOSEN = Pattern.compile("(" + Documents.NAME + ")@(\\d{1,18})");
 
@@ -82,10 +79,15 @@ class ReplaceController {
             @RequestParam(defaultValue = "") String title, Rights rights, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
         rights.require(Permission.EDIT_ITEMS, ns, "");
+        List<ConfigChangeRequest> drafts = List.of();
         try {
-            Map<String, DraftRequest> drafts = drafts(ns, wish.replacement(), items, api);
+            drafts = drafts(ns, wish.replacement(), items, api);
             if (!drafts.isEmpty()) {
-                redirect.addAttribute("id", save(ns, title.strip(), drafts, api, model));
+                redirect.addAttribute(
+                        "id", api
+                                .ask(ApiCall.post("/namespaces/{namespace}/change-sets", ns)
+                                        .body(new ChangeSetRequest(title.strip(), null, drafts)), ChangeSet.class)
+                                .id());
                 Flash.done(redirect, "set.drafted.done", drafts.size());
                 return "redirect:/console/ns/{ns}/changes/{id}";
             }
@@ -93,18 +95,18 @@ class ReplaceController {
             model.addAttribute("flaw", items.isEmpty() ? "replace.none-chosen" : "replace.too-much");
         } catch (RefusedException e) {
             Forms.showRefusal(e, model, response);
+            model.addAttribute("refusedItem", refused(drafts, e));
         }
         model.addAttribute("chosen", items).addAttribute("typedTitle", title);
         return preview(ns, wish, rights, api, model);
     }
 
     /** None if they are more than a change set holds. An item that has changed since the preview gets a draft that says so. */
-    @SuppressWarnings("MixedMutabilityReturnType")
-    private static Map<String, DraftRequest> drafts(String ns, Replacement replacement, List<String> items, Api api) {
+    private static List<ConfigChangeRequest> drafts(String ns, Replacement replacement, List<String> items, Api api) {
         if (!replacement.valid() || items.size() > Occurrences.MAX_ITEMS) {
-            return Map.of();
+            return List.of();
         }
-        Map<String, DraftRequest> drafts = new TreeMap<>();
+        Map<String, ConfigChangeRequest> drafts = new TreeMap<>();
         long bytes = 0;
         for (Matcher chosen : items.stream().map(CHOSEN::matcher).filter(Matcher::matches).toList()) {
             ConfigItem item = api.ask(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions/{version}", ns,
@@ -112,28 +114,20 @@ class ReplaceController {
             String content = replacement.in(item, ns, api).content();
             bytes += Occurrences.bytes(content);
             if (bytes > Occurrences.MAX_BYTES) {
-                return Map.of();
+                return List.of();
             }
-            drafts.put(item.name(), new DraftRequest(ConfigChangeRequest.Action.PUBLISH, item.version(), item.format(),
-                    content, null, null));
+            drafts.put(item.name(),
+                    new ConfigChangeRequest(item.name(), ConfigChangeRequest.Action.PUBLISH, item.version(),
+                            item.format(),
+                            content, null, null));
         }
-        return drafts;
+        return List.copyOf(drafts.values());
     }
 
-    /** Abandons the change set if a draft is refused: somebody might take a part for the whole. */
-    private static long save(String ns, String title, Map<String, DraftRequest> drafts, Api api, Model model) {
-        ChangeSet set = api.ask(ApiCall.post(SETS, ns).body(new ChangeSetRequest(title, null)), ChangeSet.class);
-        for (Map.Entry<String, DraftRequest> draft : drafts.entrySet()) {
-            try {
-                set = api.ask(ApiCall.put(SETS + "/{id}/drafts/{item}", ns, set.id(), draft.getKey())
-                        .replacing(set.number()).body(draft.getValue()), ChangeSet.class);
-            } catch (RefusedException e) {
-                model.addAttribute("refusedItem", draft.getKey());
-                api.tell(ApiCall.post(SETS + "/{id}/actions", ns, set.id()).replacing(set.number())
-                        .body(new ChangeSetActionRequest(ChangeSetActionRequest.Action.ABANDON, null, null, null)));
-                throw e;
-            }
-        }
-        return set.id();
+    private static @Nullable String refused(List<ConfigChangeRequest> drafts, RefusedException e) {
+        return IntStream.range(0, drafts.size())
+                .filter(i -> e.problem().violations().stream()
+                        .anyMatch(one -> one.field().startsWith("changes[" + i + "]")))
+                .mapToObj(i -> drafts.get(i).name()).findFirst().orElse(null);
     }
 }

@@ -49,7 +49,7 @@ record EditFlaw(int status, String field, @Nullable String key, @Nullable Proble
             if (violation.field().equals("item")) {
                 return of("name", "editor.name.rule");
             }
-            if (violation.field().equals("content") && violation.line() != null) {
+            if (violation.field().endsWith("content") && violation.line() != null) {
                 return new EditFlaw(problem.status(), "content", null, problem, violation.line(), violation.column());
             }
         }

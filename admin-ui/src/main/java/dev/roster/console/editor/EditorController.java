@@ -57,15 +57,17 @@ class EditorController {
         rights.require(Permission.EDIT_ITEMS, ns, named);
         Item edited = new Item(api, ns, item.strip());
         Situation situation = Situation.of(edited, set);
+        NextStep step = NextStep.first(situation).by(way).forDraft(set, situation.draftSavedAt());
         Optional<EditForm> begun = Optional.empty();
         if (situation.draft() != null) {
             begun = edited.findDraft(set);
+            step = begun.isPresent() ? step.seeing(situation, begun.get()) : step;
         } else if (version != null && !item.isBlank()) {
             begun = Optional.of(EditForm.of(named, situation.version(), edited.getVersion(version)));
         }
         EditorPage page = new EditorPage(edited,
                 begun.orElseGet(() -> EditForm.of(named, situation.version(), situation.current())),
-                NextStep.first(situation).by(way).forDraft(set, situation.draftSavedAt()), messages);
+                step, messages);
         ModelAndView shown = begun.isPresent() ? page.checked(situation, false) : page.untouched(situation);
         // Nothing was asked for that could have been refused.
         shown.setStatus(HttpStatus.OK);
@@ -76,7 +78,8 @@ class EditorController {
      * Checks and compares, and never changes anything.
      *
      * @param onto a version that the user has seen, and wants to replace without merging
-     * @param replace the same for a draft, by the time when it was saved
+     * @param replace the same for a draft, as {@link NextStep#seen}
+     * @param merge whether to bring what was published or drafted meanwhile into the text instead
      * @param alone whether to leave the change set instead
      * @param live whether the script asks, which has the text and needs only what is said of it
      */
@@ -85,8 +88,11 @@ class EditorController {
             @RequestParam(defaultValue = "false") boolean split, @RequestParam(required = false) @Nullable String view,
             @RequestParam(required = false) @Nullable Long onto,
             @RequestParam(required = false) @Nullable String replace,
-            @RequestParam(defaultValue = "false") boolean alone,
+            @RequestParam(defaultValue = "false") boolean alone, @RequestParam(defaultValue = "false") boolean merge,
             @RequestHeader(name = "Roster-Live-Check", defaultValue = "false") boolean live, Rights rights, Api api) {
+        if (merge) {
+            return merged(new Item(api, ns, form.name()), form, step).with(flawOfName(ns, form, rights)).checked(false);
+        }
         NextStep next = replace == null ? step : step.forDraft(step.set(), replace);
         return new EditorPage(new Item(api, ns, form.name()), onto == null ? form : form.onto(onto),
                 alone ? step.forDraft(0, "") : next, messages)
@@ -94,17 +100,13 @@ class EditorController {
                 .addObject("live", live);
     }
 
-    /** Brings what was published meanwhile into the text. */
-    @PostMapping("/merge")
-    ModelAndView merge(@PathVariable String ns, EditForm form, NextStep step, Rights rights, Api api) {
-        Item item = new Item(api, ns, form.name());
-        EditFlaw flaw = flawOfName(ns, form, rights);
+    private EditorPage merged(Item item, EditForm form, NextStep step) {
+        EditorPage unmerged = new EditorPage(item, form, step, messages);
         try {
-            EditForm merged = item.findCurrent().map(current -> Overtaken.of(item, form, current).merged())
-                    .orElse(form);
-            return new EditorPage(item, merged, step, messages).with(flaw).checked(false);
+            return Overtaken.find(item, Situation.of(item, step.set()), form, step)
+                    .map(found -> new EditorPage(item, found.merged(), found.step(), messages)).orElse(unmerged);
         } catch (GatewayException e) {
-            return new EditorPage(item, form, step, messages).with(EditFlaw.of(e)).checked(false);
+            return unmerged.with(EditFlaw.of(e));
         }
     }
 

@@ -4,7 +4,6 @@ import dev.roster.api.config.ConfigChangeRequest.Action;
 import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
-import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.GatewayException;
 import dev.roster.console.stores.References;
 import java.util.Optional;
@@ -68,19 +67,13 @@ final class EditorPage {
 
     ModelAndView checked(Situation situation, boolean split) {
         show(situation);
-        ConfigItem current = situation.current();
-        if (situation.hasUnseenDraft(step)) {
-            String theirs = item.findDraft(step.set()).map(EditForm::content).orElse("");
-            return behind("draft").addObject("theirs", DiffView.ofEdit(theirs, form.content(), false));
-        }
+        boolean draft = situation.hasUnseenDraft(step);
         // A text that is published already, as after an answer that got lost, has nothing to merge.
-        if (form.base() != situation.version() && !form.isSameAs(current)) {
-            if (current == null) {
-                return behind("deleted");
-            }
-            Overtaken overtaken = Overtaken.of(item, form, current);
-            return behind("version").addObject("theirs", overtaken.theirs()).addObject("conflicts",
-                    overtaken.conflicts());
+        if (draft || (form.base() != situation.version() && !form.isSameAs(situation.current()))) {
+            page.setStatus(HttpStatus.CONFLICT);
+            return page.addObject("behind", draft ? "draft" : situation.current() == null ? "deleted" : "version")
+                    .addObject("overtaken", Overtaken.find(item, situation, form, step).orElse(null))
+                    .addObject("verdict", "editor.verdict.behind");
         }
         Preview preview = Preview.of(item, form, situation, split);
         with(preview.flaw());
@@ -108,11 +101,6 @@ final class EditorPage {
             with(EditFlaw.outdated("editor.flaw.set-ended"));
             page.addObject("step", step.forDraft(0, ""));
         }
-    }
-
-    private ModelAndView behind(String what) {
-        page.setStatus(HttpStatus.CONFLICT);
-        return page.addObject("behind", what).addObject("verdict", "editor.verdict.behind");
     }
 
     private static String verdict(Situation situation, boolean unchanged, boolean ready) {

@@ -103,7 +103,7 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
 
     /** Whether saving would replace a draft that the user has not seen. */
     boolean hasUnseenDraft(NextStep step) {
-        return draft() != null && !draftSavedAt().equals(step.seen());
+        return draft() != null && !draftSavedAt().equals(step.seen().lines().findFirst().orElse(""));
     }
 
     /** Whether saving opens the change set again, which drops its approvals and its time. */
@@ -119,7 +119,8 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
     /** The change sets that a draft of the item may join. */
     public List<ChangeSetSummary> joinable() {
         return pending.stream().filter(
-                each -> each.status() == ChangeSet.Status.OPEN && each.items() != null && !each.items().contains(name))
+                each -> each.actions() != null && each.actions().contains("save_draft") && each.items() != null
+                        && !each.items().contains(name))
                 .toList();
     }
 

@@ -122,8 +122,7 @@ class StepsController {
     private static boolean canBegin(Situation situation) {
         ChangeSet set = situation.set();
         return set != null && set.drafts().size() == 1 && situation.current() != null && situation.release() == null
-                && (set.status() == ChangeSet.Status.APPROVED
-                        || (set.status() == ChangeSet.Status.OPEN && !situation.rules().reviewRequired()));
+                && set.actions() != null && set.actions().contains("publish");
     }
 
     private static ModelAndView page(EditForm form, NextStep step, String compared, Steps steps) {

@@ -18,7 +18,6 @@ import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.ConfirmationNeededException;
 import dev.roster.console.gateway.GatewayException;
-import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Moments;
 import java.time.Duration;
@@ -101,9 +100,14 @@ class Submissions {
         boolean review = step.way() != Way.SCHEDULE || situation.rules().reviewRequired();
         try {
             if (step.way() != Way.DRAFT) {
-                act(item, set,
-                        review ? ChangeSetActionRequest.Action.REQUEST_REVIEW : ChangeSetActionRequest.Action.SCHEDULE,
-                        step.way() == Way.SCHEDULE ? moments.parse(step.at()).orElseThrow() : null);
+                item.api().tell(ApiCall.post(Item.SETS + "/{changeSet}/actions", item.namespace(), set.id())
+                        .replacing(set.number())
+                        .body(new ChangeSetActionRequest(
+                                review
+                                        ? ChangeSetActionRequest.Action.REQUEST_REVIEW
+                                        : ChangeSetActionRequest.Action.SCHEDULE,
+                                null,
+                                step.way() == Way.SCHEDULE ? moments.parse(step.at()).orElseThrow() : null, null)));
             }
             String saved = "way.saved." + (review && step.way() == Way.SCHEDULE ? Way.REVIEW : step.way());
             Flash.done(redirect, saved, item.name(), set.id());
@@ -142,23 +146,15 @@ class Submissions {
     private ChangeSet save(Item item, Situation situation, ConfigChangeRequest change, NextStep step) {
         ChangeSet edited = situation.set();
         if (edited != null) {
-            ChangeSet open = situation.reopens()
-                    ? act(item, edited, ChangeSetActionRequest.Action.REOPEN, null)
-                    : edited;
-            return saveDraft(item, open.id(), open.number(), change);
+            return saveDraft(item, edited.id(), edited.number(), change);
         }
         if (joins(step)) {
             return saveDraft(item, step.into(), joined(situation, step).orElseThrow().number(), change);
         }
-        ChangeSetRequest about = new ChangeSetRequest(title(item, change, step),
-                step.way() == Way.GRAY ? message("way.GRAY.description") : null);
-        ChangeSet made = item.api().ask(ApiCall.post(Item.SETS, item.namespace()).body(about), ChangeSet.class);
-        try {
-            return saveDraft(item, made.id(), made.number(), change);
-        } catch (RefusedException e) {
-            act(item, made, ChangeSetActionRequest.Action.ABANDON, null);
-            throw e;
-        }
+        return item.api()
+                .ask(ApiCall.post(Item.SETS, item.namespace()).body(new ChangeSetRequest(title(item, change, step),
+                        step.way() == Way.GRAY ? message("way.GRAY.description") : null, List.of(change))),
+                        ChangeSet.class);
     }
 
     private static boolean joins(NextStep step) {
@@ -179,13 +175,10 @@ class Submissions {
     private static ChangeSet saveDraft(Item item, long set, long number, ConfigChangeRequest change) {
         DraftRequest draft = new DraftRequest(change.action(), change.expectedVersion(), change.format(),
                 change.content(), change.toVersion(), change.comment());
-        return item.api().ask(ApiCall.put(Item.DRAFT, item.namespace(), set, item.name()).replacing(number).body(draft),
-                ChangeSet.class);
-    }
-
-    private static ChangeSet act(Item item, ChangeSet set, ChangeSetActionRequest.Action action, @Nullable Instant at) {
-        return item.api().ask(ApiCall.post(Item.SETS + "/{changeSet}/actions", item.namespace(), set.id())
-                .replacing(set.number()).body(new ChangeSetActionRequest(action, null, at, null)), ChangeSet.class);
+        return item.api()
+                .ask(ApiCall.put(Item.DRAFT, item.namespace(), set, item.name()).query("reopen", true).replacing(number)
+                        .body(draft),
+                        ChangeSet.class);
     }
 
     private String message(String key, Object... arguments) {

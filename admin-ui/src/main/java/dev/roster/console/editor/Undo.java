@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
+import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
@@ -29,10 +31,14 @@ record Undo(Item item, Action action, Situation situation, long base, @Nullable 
     /** Between a deletion and what it deleted lie only gray releases that were given up. */
     private static final int MAX_VERSIONS = 100;
 
-    static Undo of(Item item, Action action, @Nullable Long to, long set) {
+    static Undo of(Item item, String path, @Nullable Long to, long set) {
+        Action action = path.equals("rollback") ? Action.ROLL_BACK : Action.valueOf(path.toUpperCase(Locale.ROOT));
+        if (action == Action.ROLL_BACK && to == null) {
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
+        }
         Situation situation = Situation.of(item, set);
         if (action != Action.UNDELETE || situation.current() != null) {
-            return new Undo(item, action, situation, situation.version(), to);
+            return new Undo(item, action, situation, situation.version(), action == Action.ROLL_BACK ? to : null);
         }
         List<ConfigVersion> history = item.api()
                 .list(item.get("/versions").query("limit", MAX_VERSIONS), ConfigVersion.class).items();
@@ -82,7 +88,6 @@ record Undo(Item item, Action action, Situation situation, long base, @Nullable 
                 .addObject("revived", result.map(PublishedConfig::warning).orElse(null))
                 .addObject("kept", result.map(PublishedConfig::kept).orElse(List.of())).addObject("undo", this)
                 .addObject("name", item.name())
-                .addObject("path", action.name().replace("_", "").toLowerCase(Locale.ROOT))
                 .addObject("situation", situation).addObject("step", step).addObject("ready", true)
                 .addObject("offers", situation.offers(step.way(), action))
                 .addObject("impact", impact(target))

@@ -1,6 +1,5 @@
 package dev.roster.console.editor;
 
-import dev.roster.api.config.ConfigChangeRequest.Action;
 import dev.roster.api.security.Permission;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -17,7 +16,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** Rollback, deletion and undeletion: changes without a text of their own. Each is shown first, and has the ways of an edit. */
 @Controller
-@RequestMapping("/console/ns/{ns}/configs/{item}")
+@RequestMapping("/console/ns/{ns}/configs/{item}/{path:rollback|delete|undelete}")
 class UndoController {
     private final Submissions submissions;
 
@@ -35,47 +34,19 @@ class UndoController {
      */
     record Confirmation(long base, @Nullable Boolean urgent, @Nullable Boolean reopens, @Nullable String accept) {}
 
-    @GetMapping("/rollback")
-    ModelAndView previewRollback(@PathVariable String ns, @PathVariable String item, @RequestParam long to,
-            @RequestParam(defaultValue = "0") long set, @RequestParam(defaultValue = "") String view, Rights rights,
-            Api api, RedirectAttributes redirect) {
-        return Undo.of(editable(api, ns, item, rights), Action.ROLL_BACK, to, set).preview(view.equals("split"),
-                redirect);
+    /** @param to the version of a rollback */
+    @GetMapping
+    ModelAndView preview(@PathVariable String ns, @PathVariable String item, @PathVariable String path,
+            @RequestParam(required = false) @Nullable Long to, @RequestParam(defaultValue = "0") long set,
+            @RequestParam(defaultValue = "") String view, Rights rights, Api api, RedirectAttributes redirect) {
+        return Undo.of(editable(api, ns, item, rights), path, to, set).preview(view.equals("split"), redirect);
     }
 
-    @GetMapping("/delete")
-    ModelAndView previewDeletion(@PathVariable String ns, @PathVariable String item,
-            @RequestParam(defaultValue = "0") long set, Rights rights, Api api, RedirectAttributes redirect) {
-        return Undo.of(editable(api, ns, item, rights), Action.DELETE, null, set).preview(false, redirect);
-    }
-
-    @GetMapping("/undelete")
-    ModelAndView previewUndeletion(@PathVariable String ns, @PathVariable String item,
-            @RequestParam(defaultValue = "0") long set, Rights rights, Api api, RedirectAttributes redirect) {
-        return Undo.of(editable(api, ns, item, rights), Action.UNDELETE, null, set).preview(false, redirect);
-    }
-
-    @PostMapping("/rollback")
-    ModelAndView rollBack(@PathVariable String ns, @PathVariable String item, @RequestParam long to, Confirmation form,
-            NextStep step,
-            Rights rights, Api api, RedirectAttributes redirect) {
-        return submit(Undo.of(editable(api, ns, item, rights), Action.ROLL_BACK, to, step.set()), form, step, redirect);
-    }
-
-    @PostMapping("/delete")
-    ModelAndView delete(@PathVariable String ns, @PathVariable String item, Confirmation form, NextStep step,
-            Rights rights, Api api, RedirectAttributes redirect) {
-        return submit(Undo.of(editable(api, ns, item, rights), Action.DELETE, null, step.set()), form, step, redirect);
-    }
-
-    @PostMapping("/undelete")
-    ModelAndView undelete(@PathVariable String ns, @PathVariable String item, Confirmation form, NextStep step,
-            Rights rights, Api api, RedirectAttributes redirect) {
-        return submit(Undo.of(editable(api, ns, item, rights), Action.UNDELETE, null, step.set()), form, step,
-                redirect);
-    }
-
-    private ModelAndView submit(Undo undo, Confirmation form, NextStep step, RedirectAttributes redirect) {
+    @PostMapping
+    ModelAndView submit(@PathVariable String ns, @PathVariable String item, @PathVariable String path,
+            @RequestParam(required = false) @Nullable Long to, Confirmation form, NextStep step, Rights rights, Api api,
+            RedirectAttributes redirect) {
+        Undo undo = Undo.of(editable(api, ns, item, rights), path, to, step.set());
         Situation situation = undo.situation();
         boolean urgent = Boolean.TRUE.equals(form.urgent());
         EditFlaw flaw = undo.possible() && form.base() == undo.base()

@@ -73,7 +73,8 @@ class ChangeSetPagesTest extends ChangesTest {
         assertThat(shown(".diff del")).isEqualTo("timeout: 5s");
         assertThat(shown(".diff ins")).isEqualTo("timeout: 8s");
         push("Approve 1 item", Map.of("comment", "fits"));
-        assertThat(shown("#reviews")).contains("changes-editor", "Approved fits");
+        assertThat(shown("#reviews")).contains("changes-editor", "Approved");
+        assertThat(shown("#history")).contains("changes-editor approved it", "fits");
         assertThat(browser.link("Step by step…").attr("href")).endsWith("/editor/steps?item=orders&set=1");
         push("Publish 1 item");
 
@@ -129,13 +130,13 @@ class ChangeSetPagesTest extends ChangesTest {
 
         assertThat(shown(".verdict")).startsWith("1 draft is out of date and must be updated first.");
         assertThat(shown(".draft h2")).isEqualTo("orders cart");
-        assertThat(offered()).doesNotContain("Publish 2 items", "Ask for review");
+        assertThat(offered()).doesNotContain("Publish 2 items");
         assertThat(browser.link("Update draft…").attr("href")).endsWith("/editor?item=orders&set=1");
         browser.click("Publish only this…");
         push("Publish 1 of 2 items");
 
         assertThat(stored("/configs/cart")).contains("size: 1");
-        assertThat(shown(".draft h2")).isEqualTo("orders");
+        assertThat(shown(".draft h2")).isEqualTo("orders cart version 1");
     }
 
     @Test
@@ -152,7 +153,12 @@ class ChangeSetPagesTest extends ChangesTest {
 
         assertThat(shown(".diff del")).isEqualTo("size: 1 timeout: 6s");
         assertThat(shown(".diff ins")).isEqualTo("port: 25 timeout: 5s");
-        assertThat(offered()).contains("Publish 3 items");
+
+        push("Publish 3 items");
+        change("PUT", "/configs/orders", 3, "{'format':'yaml','content':'timeout: 7s\\n'}");
+        open("/changes/1");
+        assertThat(shown("#published del")).isEqualTo("size: 1 timeout: 6s");
+        assertThat(shown("#published ins")).isEqualTo("port: 25 timeout: 5s");
     }
 
     @Test
@@ -259,7 +265,7 @@ class ChangeSetPagesTest extends ChangesTest {
         signInAs("reader");
         open("/changes/1?do=abandon");
         assertThat(shown(".diff ins")).isEqualTo("timeout: 8s");
-        assertThat(offered()).isEmpty();
+        assertThat(offered()).containsExactly("Comment");
 
         signInAsEditorOf("orders");
         open("/changes/1");

@@ -50,7 +50,7 @@ class ReplacePagesTest extends ChangesTest {
         assertThat(browser.status()).isEqualTo(400);
         assertThat(shown("[role=alert]")).contains("orders");
         assertThat(browser.page().select("#title").val()).isEqualTo("Move Redis");
-        assertThat(stored("/change-sets")).doesNotContain("\"open\"");
+        assertThat(stored("/change-sets")).contains("\"items\":[]");
     }
 
     @Test

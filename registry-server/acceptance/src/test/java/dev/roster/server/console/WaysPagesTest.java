@@ -105,7 +105,7 @@ class WaysPagesTest extends EditingTest {
 
         press("go-DRAFT");
 
-        assertThat(text("#theirs del")).isEqualTo("b: 3");
+        assertThat(text("#theirs ins")).contains("b: 3");
         assertThat(draft(1).content()).isEqualTo("a: 1\nb: 3\n");
         press(choice);
         press("go-DRAFT");
