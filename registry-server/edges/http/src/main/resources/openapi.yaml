@@ -1060,6 +1060,91 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/services/{service}/log-levels:
+    get:
+      operationId: listServiceLogLevels
+      tags: [registry]
+      summary: List the temporary log levels of a service
+      description: |
+        Also those of single instances, and whether the caller may set one. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The temporary log levels of the service and its instances
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ServiceLogLevels'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: setServiceLogLevel
+      tags: [registry]
+      summary: Set a temporary log level on all instances of a service
+      description: |
+        Instances that start while it lasts get it too. It replaces all earlier levels of the same logger.
+        409 if the service has instances and none accepts it, or a limit is reached. Denied to applications. In a namespace
+        that requires review, only its admins may. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LogLevelRequest'}
+            example: {logger: com.shop, level: DEBUG, duration: PT15M, reason: ticket 4711}
+      responses:
+        '200':
+          description: The temporary log levels of the service and its instances
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ServiceLogLevels'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/log-levels/{logger}:
+    delete:
+      operationId: endServiceLogLevel
+      tags: [registry]
+      summary: End the temporary log level of a service early
+      description: |
+        A later level of a single instance stays. Does nothing if the logger has none. Denied to applications. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+        - {name: logger, in: path, required: true, description: 'A logger, a logger group or ROOT', schema: {type: string}, example: com.shop}
+      responses:
+        '200':
+          description: The temporary log levels of the service and its instances
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ServiceLogLevels'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/services/{service}/instances/{id}/log-levels:
     get:
       operationId: listLogLevels
@@ -5130,13 +5215,13 @@ paths:
                 total: 1
                 inNeed: 1
                 counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0, explained: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0, explained: 0, canaries: 0}
                 findings:
                   - {namespace: production, name: orders, concern: {kind: down, instances: 1, total: 3, detail: '', shared: [], text: 1 of 3 instances is down}}
                 namespaces:
                   - name: production
                     counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0, explained: 0}
+                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0, explained: 0, canaries: 0}
                     servicesDown: 1
                     requiredApprovals: 2
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -5172,7 +5257,7 @@ paths:
                 namespace: default
                 revision: 42
                 counts: {services: 302, servicesInNeed: 0, instances: 1556, healthyInstances: 1555, items: 84, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0, explained: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0, explained: 0, canaries: 0}
                 services: []
                 items: []
                 changeSets: []
@@ -5389,6 +5474,7 @@ paths:
                     minClients: 0
                     maxErrorPercentage: 0
                     maxUnhealthyPercentage: 0
+                    needsReason: false
                     adoption: {version: 4, clients: 1, fetched: 1, failed: 0, unhealthy: 0}
                     timeline:
                       - {at: '2026-01-31T12:00:00Z', by: ann, kind: started, step: 1, adoption: {version: 4, clients: 0, fetched: 0, failed: 0, unhealthy: 0}}
@@ -5451,6 +5537,7 @@ paths:
                 minClients: 0
                 maxErrorPercentage: 0
                 maxUnhealthyPercentage: 0
+                needsReason: false
                 adoption: {version: 4, clients: 0, fetched: 0, failed: 0, unhealthy: 0}
                 timeline:
                   - {at: '2026-01-31T12:00:00Z', by: ann, kind: started, step: 1, adoption: {version: 4, clients: 0, fetched: 0, failed: 0, unhealthy: 0}}
@@ -5504,6 +5591,7 @@ paths:
                 minClients: 0
                 maxErrorPercentage: 0
                 maxUnhealthyPercentage: 0
+                needsReason: false
                 adoption: {version: 4, clients: 0, fetched: 0, failed: 0, unhealthy: 0}
                 timeline:
                   - at: '2026-01-31T12:00:00Z'
@@ -5576,6 +5664,7 @@ paths:
                 minClients: 0
                 maxErrorPercentage: 0
                 maxUnhealthyPercentage: 0
+                needsReason: false
                 adoption: {version: 4, clients: 1, fetched: 1, failed: 0, unhealthy: 0}
                 timeline:
                   - {at: '2026-01-31T12:00:00Z', by: ann, kind: started, step: 1, adoption: {version: 4, clients: 0, fetched: 0, failed: 0, unhealthy: 0}}
@@ -10964,6 +11053,27 @@ components:
         setBy: {type: string}
         reason: {type: string}
         error: {type: string, description: Why the instance could not apply it}
+        instance: {type: string, description: The instance that it was set for; absent if it was set for all instances of the service}
+
+    ServiceLogLevel:
+      type: object
+      required: [namespace, service, level, confirmed, instances]
+      properties:
+        namespace: {type: string}
+        service: {type: string}
+        level: {$ref: '#/components/schemas/TemporaryLogLevel', description: One for all instances is active once any has confirmed it}
+        confirmed: {type: integer, format: int32, description: How many instances have confirmed that it is in effect}
+        instances: {type: array, items: {type: string}, description: The ids of those that it is for now}
+
+    ServiceLogLevels:
+      type: object
+      required: [revision, settable, instances, accepting, levels]
+      properties:
+        revision: {type: integer, format: int64}
+        settable: {type: boolean, description: Whether the caller may set one}
+        instances: {type: integer, format: int32, description: How many are registered}
+        accepting: {type: array, items: {type: string}, description: The ids of those that accept temporary log levels}
+        levels: {type: array, items: {$ref: '#/components/schemas/ServiceLogLevel'}, description: The oldest first}
     InstanceLogLevels:
       type: object
       required: [revision, support, reviewRequired, levels]
@@ -11066,6 +11176,11 @@ components:
         actualPercent: {type: number, format: double, description: 'Its share of the reporting clients, or of the requests for a canary'}
         since: {type: string, format: date-time, description: When the step began or the rollout ended}
         analysis: {$ref: '#/components/schemas/RolloutAnalysis'}
+        namespace: {type: string}
+        by: {type: string, description: 'The user who started a gray release that is active, or else who caused its state; absent if the server did'}
+        comment: {type: string, description: Why a gray release has ended}
+        adoption: {$ref: '#/components/schemas/AdoptedVersion', description: What the clients of an active gray release report}
+        warnings: {type: array, items: {$ref: '#/components/schemas/GrayWarning'}, description: Those of an active gray release}
     ChangeRegression:
       type: object
       description: A publication after which the requests of a service began to fail, or with which an instance could not start
@@ -11112,7 +11227,7 @@ components:
     CanaryStatus:
       type: object
       description: The calls are those of the current or last step
-      required: [version, phase, reason, percent, step, steps, interval, minCalls, since, canaryCalls, baselineCalls, unheardMembers]
+      required: [version, phase, reason, percent, step, steps, interval, minCalls, since, canaryCalls, baselineCalls, unheardMembers, needsReason]
       properties:
         version: {type: string}
         baseline: {type: string, description: Absent if it is compared with all other versions}
@@ -11130,6 +11245,8 @@ components:
         unheardMembers: {type: array, items: {type: string}, description: Members whose counts are missing}
         actualPercent: {type: number, format: double, description: "Its share with the instances that are healthy now, of the requests that meet no rule's condition"}
         analysis: {$ref: '#/components/schemas/RolloutAnalysis'}
+        actions: {type: array, items: {$ref: '#/components/schemas/CanaryAction'}, description: What the caller may do with it now}
+        needsReason: {type: boolean, description: 'Whether the caller has to give a reason for these, as a user on call who is no editor'}
     CanaryAction:
       type: string
       enum: [promote, roll_back, restart, pause, resume, advance]
@@ -11635,6 +11752,7 @@ components:
         stores: {type: array, items: {$ref: '#/components/schemas/FailingStore'}, description: 'Secret stores that fail, the oldest failure first'}
         gitFailure: {$ref: '#/components/schemas/GitFailure', description: 'Why the namespace is not in sync with its Git branch; absent if an owner or application was asked for'}
         findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: 'What needs attention, the worst first, with one finding for each incident'}
+        inProgress: {$ref: '#/components/schemas/InProgress'}
     FailingStore:
       type: object
       description: A secret store from which references cannot be refreshed, as far as the caller may read their items
@@ -11662,6 +11780,7 @@ components:
         counts: {$ref: '#/components/schemas/OverviewCounts'}
         findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: 'The worst findings of all that match, the worst first'}
         namespaces: {type: array, items: {$ref: '#/components/schemas/NamespaceStatus'}, description: 'The requested page of them'}
+        inProgress: {$ref: '#/components/schemas/InProgress', description: 'As many as findings were asked for'}
         space:
           description: Only if the store is 80 % full, or the disk nearly full. Lists the three largest that the caller may read
           $ref: '#/components/schemas/ClusterSpace'
@@ -11704,9 +11823,16 @@ components:
         counts: {$ref: '#/components/schemas/OverviewCounts'}
         servicesDown: {type: integer, format: int32, description: 'Services that have instances that are down, or have lost all'}
         requiredApprovals: {type: integer, format: int32, description: 'Approvals that a publication needs, 0 for none; absent if the caller may read no items'}
+    InProgress:
+      type: object
+      required: [rollouts, logLevels]
+      properties:
+        rollouts: {type: array, items: {$ref: '#/components/schemas/Rollout'}, description: 'The gray releases and canaries that run or are paused, without their analysis'}
+        logLevels: {type: array, items: {$ref: '#/components/schemas/ServiceLogLevel'}, description: The temporary log levels of the services that the caller edits}
+
     OverviewCounts:
       type: object
-      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, failingServices, rollbacks, expiringTokens, failingStores, failingGitSources, explained]
+      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, failingServices, rollbacks, expiringTokens, failingStores, failingGitSources, explained, canaries]
       properties:
         services: {type: integer, format: int32, description: 'All services'}
         servicesInNeed: {type: integer, format: int32, description: 'Services that need attention'}
@@ -11729,6 +11855,7 @@ components:
         failingStores: {type: integer, format: int32, description: 'Secret stores from which references cannot be refreshed'}
         failingGitSources: {type: integer, format: int32, description: 'Namespaces that are not in sync with their Git branch, also if a commit waits for confirmation'}
         explained: {type: integer, format: int32, description: 'The failing services, services in need and rollbacks that are part of the finding about another service'}
+        canaries: {type: integer, format: int32, description: 'Canaries that run or are paused'}
     Activity:
       type: object
       description: 'A page of the timeline'
@@ -11751,7 +11878,7 @@ components:
         relation: {type: string, description: 'To the application that was asked for: `own`, `shared` or `dependency`; else absent'}
         change: {$ref: '#/components/schemas/RecentChange', description: 'A version, an event of a gray release, maintenance, or a change of instances'}
         canary: {$ref: '#/components/schemas/RolloutEvent', description: 'The current step or the end of a canary'}
-        logLevel: {$ref: '#/components/schemas/TemporaryLogLevel', description: 'A temporary log level, as it was set'}
+        logLevel: {$ref: '#/components/schemas/TemporaryLogLevel', description: 'A temporary log level, as it was set; with the state `ended` if it was ended early or replaced'}
         changeSet: {$ref: '#/components/schemas/ChangeSetSummary', description: 'The change set that published the version, if the caller may read it'}
         effect: {$ref: '#/components/schemas/VersionEffect', description: 'What the version has changed; absent if that is no longer known'}
         rotated: {type: array, items: {type: string}, description: 'The references of the item that got a new value from their store; only the last rotation of each is known'}
@@ -13568,7 +13695,7 @@ components:
     GrayStatus: {type: string, enum: [running, paused, promoted, aborted, rolled_back]}
     GrayRelease:
       type: object
-      required: [namespace, name, version, baseVersion, number, status, startedBy, startedAt, step, stepSince, steps, automatic, minClients, maxErrorPercentage, maxUnhealthyPercentage, adoption, timeline]
+      required: [namespace, name, version, baseVersion, number, status, startedBy, startedAt, step, stepSince, steps, automatic, minClients, maxErrorPercentage, maxUnhealthyPercentage, adoption, timeline, needsReason]
       properties:
         namespace: {type: string}
         name: {type: string}
@@ -13590,6 +13717,8 @@ components:
         warnings: {type: array, items: {$ref: '#/components/schemas/GrayWarning'}, description: Empty once it has ended}
         analysis: {$ref: '#/components/schemas/RolloutAnalysis'}
         together: {type: array, items: {type: string}, description: The other items whose releases advance and end with this one}
+        actions: {type: array, items: {$ref: '#/components/schemas/GrayAction'}, description: What the caller may do with it now; absent in an overview}
+        needsReason: {type: boolean, description: 'Whether the caller has to give a reason for these, as a user on call who is no editor'}
     GrayWarning:
       type: object
       required: [code, step, message, instances, blocking]

@@ -26,11 +26,14 @@ import org.jspecify.annotations.Nullable;
  * @param actualPercent its share with the instances that are healthy now, of the requests that meet no rule's
  *     condition
  * @param analysis the verdict with its evidence; null after a promotion or a user's decision
+ * @param actions what the caller may do with it now
+ * @param needsReason whether the caller has to give a reason for these, as a user on call who is no editor
  */
 public record CanaryStatus(String version, @Nullable String baseline, CanaryPhase phase, CanaryReason reason,
         int percent, int step, List<Integer> steps, Duration interval, int minCalls, Instant since, @Nullable String by,
         CallSummary canaryCalls, CallSummary baselineCalls, List<String> unheardMembers,
-        @Nullable Double actualPercent, @Nullable RolloutAnalysis analysis) {
+        @Nullable Double actualPercent, @Nullable RolloutAnalysis analysis,
+        @Nullable List<CanaryActionRequest.CanaryAction> actions, boolean needsReason) {
 
     public CanaryStatus {
         steps = List.copyOf(steps);

@@ -28,12 +28,14 @@ import org.jspecify.annotations.Nullable;
  * @param warnings reasons to doubt that it tests its version; empty once it has ended
  * @param analysis what the served requests show; null once it has ended, and in an overview
  * @param together the other items whose releases advance and end with this one; null if there are none, and in an overview
+ * @param actions what the caller may do with it now; null in an overview
+ * @param needsReason whether the caller has to give a reason for these, as a user on call who is no editor
  */
 public record GrayRelease(String namespace, String name, long version, long baseVersion, long number, Status status,
         String startedBy, Instant startedAt, int step, Instant stepSince, List<GrayStep> steps, boolean automatic,
         int minClients, int maxErrorPercentage, int maxUnhealthyPercentage, AdoptedVersion adoption,
         List<GrayEvent> timeline, @Nullable List<GrayWarning> warnings, @Nullable RolloutAnalysis analysis,
-        @Nullable List<String> together) {
+        @Nullable List<String> together, @Nullable List<GrayActionRequest.Action> actions, boolean needsReason) {
 
     /** The status of a gray release; on the wire in lower case. */
     public enum Status {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one instance to use a log level for a limited time.
+ * Asks one instance, or all instances of a service, to use a log level for a limited time.
  *
  * @param logger a logger, a logger group or {@code ROOT}; required
  * @param level one of {@link #LEVELS}, in either case; required

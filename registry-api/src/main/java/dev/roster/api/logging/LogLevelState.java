@@ -10,6 +10,6 @@ public enum LogLevelState {
     FAILED,
     /** It was ended early or replaced, and the instance has not confirmed that. It may still be in effect. */
     ENDING,
-    /** The instance has restored the configured level. Only in reports: the server then removes the level. */
+    /** The instance has restored the configured level. Only in reports, and in the timeline if it was ended early. */
     ENDED
 }

@@ -17,6 +17,20 @@ import org.jspecify.annotations.Nullable;
  * @param setBy the user who set it
  * @param reason why, possibly empty
  * @param error why the instance could not apply it; null unless it failed
+ * @param instance the id of the instance that it was set for; null if it was set for all instances of the service
  */
 public record TemporaryLogLevel(String id, String logger, String level, LogLevelState state, Duration remaining,
-        Instant endsAt, Instant setAt, String setBy, String reason, @Nullable String error) {}
+        Instant endsAt, Instant setAt, String setBy, String reason, @Nullable String error,
+        @Nullable String instance) {
+
+    /** Creates one without {@code instance}. */
+    public TemporaryLogLevel(String id, String logger, String level, LogLevelState state, Duration remaining,
+            Instant endsAt, Instant setAt, String setBy, String reason, @Nullable String error) {
+        this(id, logger, level, state, remaining, endsAt, setAt, setBy, reason, error, null);
+    }
+
+    /** Returns for how long it was set. */
+    public Duration duration() {
+        return Duration.between(setAt, endsAt);
+    }
+}

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param gitFailure why the namespace is not in sync with its Git branch; null if it is or has none, or if an owner or
  *     application was asked for
  * @param findings what needs attention, the worst first, with one finding for each incident
+ * @param inProgress rollouts and temporary log levels
  */
 public record Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
         List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
@@ -46,7 +47,7 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
         @Nullable List<RequestFailure> failures, @Nullable List<RolloutEvent> rollbacks,
         @Nullable ApplicationStatus application, @Nullable List<ExpiringToken> tokens,
         @Nullable List<FailingStore> stores, @Nullable GitFailure gitFailure,
-        @Nullable List<Finding> findings) {
+        @Nullable List<Finding> findings, @Nullable InProgress inProgress) {
     public Overview {
         services = List.copyOf(services);
         items = List.copyOf(items);

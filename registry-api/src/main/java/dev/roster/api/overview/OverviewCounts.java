@@ -25,12 +25,13 @@ package dev.roster.api.overview;
  * @param failingStores secret stores from which references cannot be refreshed
  * @param failingGitSources namespaces that are not in sync with their Git branch
  * @param explained the failing services, services in need and rollbacks that are part of the finding about another service
+ * @param canaries canaries that run or are paused
  */
 public record OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
         int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
         int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions,
         int failingServices, int rollbacks, int expiringTokens, int failingStores, int failingGitSources,
-        int explained) {
+        int explained, int canaries) {
 
     /** Returns how many {@linkplain Finding findings} need attention. */
     public int attention() {
@@ -38,8 +39,8 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
                 + failingServices + rollbacks + expiringTokens + failingStores + failingGitSources - explained;
     }
 
-    /** Returns how many change sets and gray releases are in progress. */
+    /** Returns how many change sets and rollouts are in progress. */
     public int underWay() {
-        return waitingChangeSets + grayReleases;
+        return waitingChangeSets + grayReleases + canaries;
     }
 }

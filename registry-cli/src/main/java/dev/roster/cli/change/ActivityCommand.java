@@ -1,6 +1,7 @@
 package dev.roster.cli.change;
 
 import dev.roster.api.config.HistoryEntry;
+import dev.roster.api.logging.LogLevelState;
 import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.ActivityEntry;
 import dev.roster.api.overview.RecentChange;
@@ -84,7 +85,10 @@ public final class ActivityCommand extends ApiCommand {
             row.accept(decision.by(), words("change set", entry.changeSet().id(), decision.kind(), decision.comment()));
         }
         Optional.ofNullable(entry.logLevel())
-                .ifPresent(one -> row.accept(one.setBy(), words(one.logger(), one.level())));
+                .ifPresent(one -> row.accept(one.state() == LogLevelState.ENDED ? null : one.setBy(),
+                        words(one.logger(), one.level(), "on", Objects.toString(one.instance(), "all instances"),
+                                one.state() == LogLevelState.ENDED ? "ended early" : "for",
+                                one.state() == LogLevelState.ENDED ? null : one.duration())));
         Optional.ofNullable(entry.rotated()).ifPresent(all -> row.accept(null, "rotated " + String.join(", ", all)));
         RecentChange change = entry.change();
         if (change != null) {

@@ -204,12 +204,15 @@ import dev.roster.api.kv.KeysDeleted;
 import dev.roster.api.logging.InstanceLogLevels;
 import dev.roster.api.logging.LogLevelReportRequest;
 import dev.roster.api.logging.LogLevelRequest;
+import dev.roster.api.logging.ServiceLogLevel;
+import dev.roster.api.logging.ServiceLogLevels;
 import dev.roster.api.logging.TemporaryLogLevel;
 import dev.roster.api.manifest.ApplyRequest;
 import dev.roster.api.manifest.ApplyResult;
 import dev.roster.api.manifest.ManifestFiles;
 import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.GlobalOverview;
+import dev.roster.api.overview.InProgress;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.ReaderHit;
 import dev.roster.api.overview.RecentChanges;
@@ -412,10 +415,12 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             SearchResult.class, ReaderHit.class, Overview.class, RecentChanges.class, Activity.class,
             RequestCharts.class,
             ServiceHistory.class, ServiceDependencies.class,
-            GlobalOverview.class, ReviewTask.class, ProtocolListing.class, AgentListing.class, ControllerListing.class,
+            GlobalOverview.class, ReviewTask.class, InProgress.class, ProtocolListing.class, AgentListing.class,
+            ControllerListing.class,
             ApplyRequest.class, ApplyResult.class, ManifestFiles.class, SignOfLife.class,
             ClusterUsage.class, ClusterSpace.class, SpaceUse.class,
             BackupContents.class, BackupStatus.class,
+            ServiceLogLevel.class, ServiceLogLevels.class,
             InstanceLogLevels.class, LogLevelReportRequest.class, LogLevelRequest.class, TemporaryLogLevel.class,
             DataCenters.class, FollowRequest.class, FollowedChanges.class,
             KeyListing.class, KeyTrees.class, KeyWritten.class, KeysDeleted.class, KeyLease.class,

@@ -118,14 +118,14 @@ class OverviewApiTest extends ServerTest {
         Overview seen = asTeam(base + "/overview", Overview.class);
 
         assertThat(all.counts())
-                .isEqualTo(new OverviewCounts(2, 2, 4, 0, 2, 2, 0, 2, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+                .isEqualTo(new OverviewCounts(2, 2, 4, 0, 2, 2, 0, 2, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
         assertThat(all.services()).isEmpty();
         assertThat(owned.counts().attention()).isEqualTo(2);
         assertThat(owned.grayReleases()).extracting(GrayRelease::name).containsExactly("vault");
         assertThat(owned.owners().most()).containsExactly(new ValueCount("cart-team", 2),
                 new ValueCount("vault-team", 2));
         assertThat(seen.counts())
-                .isEqualTo(new OverviewCounts(1, 1, 2, 0, 1, 1, 0, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+                .isEqualTo(new OverviewCounts(1, 1, 2, 0, 1, 1, 0, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
         assertThat(seen.changeSets().getFirst().publishAt()).isNotNull();
     }
 

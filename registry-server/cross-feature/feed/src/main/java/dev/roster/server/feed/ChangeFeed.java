@@ -121,7 +121,8 @@ public final class ChangeFeed {
                                 .flatMap(item -> config.grayVersion(item).isPresent()
                                         ? Stream.of(GrayChanges.range(item), ConfigChanges.rotations(item))
                                         : Stream.of(GrayChanges.range(item))),
-                        logLevels.stream().map(LogLevels::range)).toList(),
+                        logLevels.stream().flatMap(instance -> LogLevels.ranges(instance).stream()).distinct())
+                        .toList(),
                 after, listener);
     }
 
@@ -141,7 +142,7 @@ public final class ChangeFeed {
         interest.keys().forEach(keys -> ranges.add(keys.tree().stored(keys.range())));
         InstanceKey instance = interest.logLevels();
         if (instance != null) {
-            ranges.add(LogLevels.range(instance));
+            ranges.addAll(LogLevels.ranges(instance));
         }
         List<Tree> trees = interest.keys().stream().map(KeySelection::tree).distinct().toList();
         trees.forEach(tree -> tree.checkKept(store.view(), after));

@@ -6,14 +6,16 @@ import dev.roster.api.logging.LogLevelReportRequest.LevelStateRequest;
 import dev.roster.api.logging.LogLevelRequest;
 import dev.roster.api.logging.LogLevelState;
 import dev.roster.api.logging.LogLevelSupport;
+import dev.roster.api.logging.ServiceLogLevel;
+import dev.roster.api.logging.ServiceLogLevels;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
-import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
@@ -23,7 +25,6 @@ import dev.roster.server.store.Command.RevokeLeases;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
@@ -35,9 +36,7 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -47,34 +46,37 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets, ends and lists the temporary log levels of instances. Thread-safe; writes block on the store.
+ * Sets, ends and lists the temporary log levels of services and instances. Thread-safe; writes block on the store.
  *
  * <p>The instance ends a level by its own clock. The record only says what was requested and what the instance has
  * confirmed.
  */
 public final class LogLevels {
     /**
-     * Limit (Service discovery): Temporary log levels of an instance.
+     * Limit (Service discovery): Temporary log levels of an instance, and of a service.
      *
      * <p>As many again may be ending.
      */
     static final int MAX_LEVELS = 10;
 
     /**
-     * Limit (Service discovery): Instances with temporary log levels in a namespace.
+     * Limit (Service discovery): Instances and services with their own temporary log levels in a namespace.
      *
      * <p>Concurrent requests can exceed them by their number.
      */
     static final int MAX_INSTANCES_PER_NAMESPACE = 200;
-    /** Limit (Service discovery): Instances with temporary log levels in the cluster. */
+    /** Limit (Service discovery): Instances and services with their own temporary log levels in the cluster. */
     static final int MAX_INSTANCES = 2000;
 
-    static final String ROOT = "log-levels/";
+    /** Limit (Service discovery): Instances in the cluster whose confirmation of a service's log level is stored. */
+    private static final int MAX_CONFIRMING = 20_000;
+
+    private static final String ROOT = LevelView.ROOT;
     private static final Key PREFIX = Key.of(ROOT);
 
     private final Store store;
@@ -88,9 +90,9 @@ public final class LogLevels {
         this.random = random;
     }
 
-    /** Returns the range in which changes of an instance's levels appear. */
-    public static KeyRange range(InstanceKey instance) {
-        return KeyRange.of(key(instance));
+    /** Returns the ranges in which changes of an instance's levels appear. */
+    public static List<KeyRange> ranges(InstanceKey instance) {
+        return List.of(KeyRange.of(LevelView.key(instance)), KeyRange.of(LevelView.key(instance.service())));
     }
 
     /** Returns whether a key holds the levels of any instance. */
@@ -106,102 +108,167 @@ public final class LogLevels {
     /** Lists the levels of an instance for an operator, from the local replica. */
     public InstanceLogLevels list(Caller caller, InstanceKey instance) {
         caller.require(Role.EDITOR, instance.service().place());
-        return show(store.view(), instance);
+        return present().show(instance);
+    }
+
+    /** Lists the levels of a service and its instances for an operator, from the local replica. */
+    public ServiceLogLevels list(Caller caller, ServiceKey service) {
+        caller.require(Role.EDITOR, service.place());
+        LevelView levels = present();
+        return new ServiceLogLevels(levels.view().revision().value(),
+                !Caller.isApplication(caller.name()) && !lacksAdmin(levels.view(), caller, service.namespace()),
+                levels.instances(service).size(),
+                levels.accepting(service).stream().map(one -> one.id().value()).toList(), levels.show(service));
+    }
+
+    /** Returns the levels of those services of a namespace that are wanted and that the caller edits, by service. */
+    public Stream<ServiceLogLevel> in(Caller caller, NamespaceName namespace, Predicate<String> wanted) {
+        LevelView levels = present();
+        return levels.keys(ROOT + namespace + '/').map(LevelView::serviceOf).distinct()
+                .filter(service -> wanted.test(service.name().value()) && caller.may(Role.EDITOR, service.place()))
+                .flatMap(service -> levels.show(service).stream());
     }
 
     /** Lists the levels for the instance itself, from the local replica. Never blocks. */
     public InstanceLogLevels receive(Caller caller, InstanceKey instance) {
         caller.require(Role.APPLICATION, instance.service().place());
-        return show(store.view(), instance);
+        return present().show(instance);
     }
 
-    /** Sets a level. It replaces an earlier one of the same logger. */
+    /** Sets a level on one instance. It replaces an earlier one of the same logger there. */
     public InstanceLogLevels set(Caller caller, InstanceKey instance, LogLevelRequest sent) {
-        requireOperator(caller, instance);
+        requireOperator(caller, instance.service());
         RequestedLevel request = RequestedLevel.of(sent);
         String id = HexFormat.of().toHexDigits(random.nextLong());
-        return change(instance, view -> tryToSet(view, caller, instance, id, request));
+        change("instance " + instance, levels -> {
+            requireAdmin(levels.view(), caller, instance.service().namespace());
+            requireSupport(levels, instance);
+            List<StoredLevel> before = levels.of(instance);
+            AuditContext.note("logger " + request.logger(), describe(before, request.logger()), request.toString());
+            return tryToAdd(levels, LevelView.key(instance), "Instance " + instance, ending(before, request.logger()),
+                    new StoredLevel(id, request, levels.now(), caller.name(), LogLevelState.PENDING, null, null));
+        });
+        return present().show(instance);
+    }
+
+    /** Sets a level on all instances, also on those that start while it lasts. It replaces all earlier ones of the logger. */
+    public ServiceLogLevels set(Caller caller, ServiceKey service, LogLevelRequest sent) {
+        requireOperator(caller, service);
+        RequestedLevel request = RequestedLevel.of(sent);
+        String id = StoredLevel.SHARED + HexFormat.of().toHexDigits(random.nextLong());
+        change("service " + service, levels -> {
+            requireAdmin(levels.view(), caller, service.namespace());
+            if (!levels.instances(service).isEmpty() && levels.accepting(service).isEmpty()) {
+                throw conflict("No instance of " + service + " accepts temporary log levels."
+                        + " They need a current Roster starter, without roster.log-levels.enabled=false");
+            }
+            List<StoredLevel> before = levels.at(LevelView.key(service));
+            AuditContext.note("logger " + request.logger(), describe(before, request.logger()), request.toString());
+            return tryToAdd(levels, LevelView.key(service), "Service " + service, without(before, request.logger()),
+                    new StoredLevel(id, request, levels.now(), caller.name(), LogLevelState.PENDING, null, null));
+        });
+        return list(caller, service);
     }
 
     /** Ends the level of a logger early; does nothing if there is none. Needs no admin, even where review is required. */
     public InstanceLogLevels end(Caller caller, InstanceKey instance, String logger) {
-        requireOperator(caller, instance);
+        requireOperator(caller, instance.service());
         String name = RequestedLevel.logger(logger);
-        return change(instance, view -> tryToUpdate(view, instance, levels -> {
-            AuditContext.note("logger " + name, describe(levels, name), "as configured");
-            return ending(levels, name);
-        }));
+        change("instance " + instance, levels -> {
+            List<StoredLevel> before = levels.of(instance);
+            AuditContext.note("logger " + name, describe(before, name), "as configured");
+            return tryToUpdate(levels, LevelView.key(instance), before, ending(before, name));
+        });
+        return present().show(instance);
+    }
+
+    /** Ends the level that a logger has on all instances. One that was set on a single instance later stays. */
+    public ServiceLogLevels end(Caller caller, ServiceKey service, String logger) {
+        requireOperator(caller, service);
+        String name = RequestedLevel.logger(logger);
+        change("service " + service, levels -> {
+            List<StoredLevel> before = levels.at(LevelView.key(service));
+            AuditContext.note("logger " + name, describe(before, name), "as configured");
+            return tryToUpdate(levels, LevelView.key(service), before, without(before, name));
+        });
+        return list(caller, service);
     }
 
     /** Records what an instance has done with its levels. Writes only if that changes a state. */
     public InstanceLogLevels report(Caller caller, InstanceKey instance, LogLevelReportRequest report) {
         caller.require(Role.APPLICATION, instance.service().place());
         Map<String, LevelStateRequest> byId = byId(report);
-        return change(instance, view -> tryToUpdate(view, instance,
-                levels -> levels.stream()
-                        .flatMap(level -> reported(level, byId.get(level.id()), startTime(view, instance)).stream())
-                        .toList()));
+        Key key = LevelView.key(instance);
+        change("instance " + instance, levels -> {
+            if (levels.view().find(key).isEmpty() && (levels.support(instance) != LogLevelSupport.ENABLED
+                    || levels.view().count(KeyRange.prefix(ROOT)) >= MAX_CONFIRMING)) {
+                return true;
+            }
+            List<StoredLevel> before = levels.of(instance);
+            return tryToUpdate(levels, key, before, before.stream()
+                    .flatMap(level -> reported(level, byId.get(level.id()), levels.startTime(instance)).stream())
+                    .toList());
+        });
+        return present().show(instance);
     }
 
-    private static void requireOperator(Caller caller, InstanceKey instance) {
-        caller.require(Role.EDITOR, instance.service().place());
+    private LevelView present() {
+        return new LevelView(store.view(), clock.instant());
+    }
+
+    private static void requireOperator(Caller caller, ServiceKey service) {
+        caller.require(Role.EDITOR, service.place());
         caller.requireUser("change log levels");
     }
 
-    private InstanceLogLevels change(InstanceKey instance, Predicate<ReadView> attempt) {
-        return OptimisticChange
-                .byThePresent(store,
-                        view -> attempt.test(view) ? Optional.of(show(store.view(), instance)) : Optional.empty())
-                .orElseThrow(() -> conflict(
-                        "The log levels of instance " + instance + " are being changed concurrently. Try again"));
+    private void change(String owner, Predicate<LevelView> attempt) {
+        var _ = OptimisticChange
+                .byThePresent(store, view -> Optional.of(new LevelView(view, clock.instant())).filter(attempt))
+                .orElseThrow(
+                        () -> conflict("The log levels of " + owner + " are being changed concurrently. Try again"));
     }
 
-    private boolean tryToSet(ReadView view, Caller caller, InstanceKey instance, String id, RequestedLevel request) {
-        NamespaceName namespace = instance.service().namespace();
-        if (NamespaceRules.read(view, namespace).reviewRequired()) {
-            requireAdmin(caller, namespace);
+    private boolean tryToAdd(LevelView levels, Key key, String owner, List<StoredLevel> kept, StoredLevel added) {
+        NamespaceName namespace = LevelView.serviceOf(key).namespace();
+        if (!levels.hasOwn(key)) {
+            requireRoom(levels, ROOT + namespace + '/', MAX_INSTANCES_PER_NAMESPACE, "Namespace " + namespace);
+            requireRoom(levels, ROOT, MAX_INSTANCES, "The cluster");
         }
-        requireSupport(view, instance);
-        Optional<KeyValue> stored = view.find(key(instance));
-        if (stored.isEmpty()) {
-            requireRoom(view, KeyRange.prefix(ROOT + namespace + '/'), MAX_INSTANCES_PER_NAMESPACE,
-                    "Namespace " + namespace);
-            requireRoom(view, KeyRange.prefix(ROOT), MAX_INSTANCES, "The cluster");
-        }
-        Instant now = clock.instant();
-        List<StoredLevel> before = current(stored, now);
-        List<StoredLevel> levels = new ArrayList<>(ending(before, request.logger()));
-        levels.add(new StoredLevel(id, request, now, caller.name(), LogLevelState.PENDING, null, null));
-        requireRoom(instance, levels);
-        AuditContext.note("logger " + request.logger(), describe(before, request.logger()), request.toString());
+        List<StoredLevel> all = Stream.concat(kept.stream(), Stream.of(added)).toList();
+        requireRoom(owner, all.stream().filter(level -> level.isShared() == added.isShared()).toList());
+        return tryToLease(levels, key, all, NamespaceRules.unchanged(levels.view(), namespace));
+    }
 
-        Duration longest = Collections.max(levels.stream().map(level -> level.remaining(now)).toList());
+    /** Writes levels under a new lease, which lasts as long as the longest of them. */
+    private boolean tryToLease(LevelView levels, Key key, List<StoredLevel> all, Compare... conditions) {
+        Duration longest = Collections.max(all.stream().map(level -> level.remaining(levels.now())).toList());
         LeaseId lease = Outcome.await(store.grant(longest.plusSeconds(1), random::nextLong)).id();
-        boolean done = Outcome.await(store.commit(
-                Txn.when(List.of(unchanged(instance, stored), NamespaceRules.unchanged(view, namespace)),
-                        new PutKey(key(instance), StoredLevel.write(levels), lease).withoutPrevious())))
-                .succeeded();
+        boolean done = Outcome.await(store.commit(Txn.when(
+                Stream.concat(Stream.of(Compare.unchanged(levels.view(), key)), Stream.of(conditions)).toList(),
+                new PutKey(key, StoredLevel.write(all), lease).withoutPrevious()))).succeeded();
         if (done) {
-            stored.ifPresent(replaced -> revoke(replaced.lease()));
+            levels.view().find(key).ifPresent(replaced -> revoke(replaced.lease()));
         } else {
             revoke(lease);
         }
         return done;
     }
 
-    private boolean tryToUpdate(ReadView view, InstanceKey instance, UnaryOperator<List<StoredLevel>> update) {
-        Optional<KeyValue> stored = view.find(key(instance));
-        List<StoredLevel> before = current(stored, clock.instant());
-        List<StoredLevel> after = update.apply(before);
+    private boolean tryToUpdate(LevelView levels, Key key, List<StoredLevel> before, List<StoredLevel> after) {
         if (after.equals(before)) {
             return true;
         }
+        List<StoredLevel> leased = levels.at(key);
+        if (!after.stream().allMatch(level -> LevelView.contains(leased, level))) {
+            return tryToLease(levels, key, after);
+        }
         Operation write = after.isEmpty()
-                ? new DeleteKeys(key(instance)).withoutPrevious()
-                : UpdateKey.keepingLease(key(instance), StoredLevel.write(after)).withoutPrevious();
-        boolean done = Outcome.await(store.commit(Txn.when(List.of(unchanged(instance, stored)), write))).succeeded();
+                ? new DeleteKeys(key).withoutPrevious()
+                : UpdateKey.keepingLease(key, StoredLevel.write(after)).withoutPrevious();
+        boolean done = Outcome.await(store.commit(Txn.when(List.of(Compare.unchanged(levels.view(), key)), write)))
+                .succeeded();
         if (done && after.isEmpty()) {
-            revoke(stored.orElseThrow().lease());
+            revoke(levels.view().find(key).orElseThrow().lease());
         }
         return done;
     }
@@ -211,16 +278,19 @@ public final class LogLevels {
         var _ = store.revoke(new RevokeLeases(List.of(lease)));
     }
 
-    /** A pending level may be in effect already, so only a failed one is removed without confirmation. */
     private static List<StoredLevel> ending(List<StoredLevel> levels, String logger) {
-        return levels.stream().filter(level -> !level.logger().equals(logger) || level.state() != LogLevelState.FAILED)
-                .map(level -> level.logger().equals(logger) ? level.with(LogLevelState.ENDING, null) : level).toList();
+        return levels.stream()
+                .flatMap(level -> level.logger().equals(logger) ? level.ending().stream() : Stream.of(level)).toList();
+    }
+
+    private static List<StoredLevel> without(List<StoredLevel> levels, String logger) {
+        return levels.stream().filter(level -> !level.logger().equals(logger)).toList();
     }
 
     /** A delayed report must not revive a level that is ending. */
     private static Optional<StoredLevel> reported(StoredLevel level, @Nullable LevelStateRequest entry,
             @Nullable String startTime) {
-        if (entry == null) {
+        if (entry == null || level.state() == LogLevelState.ENDED) {
             return Optional.of(level);
         }
         boolean ending = level.state() == LogLevelState.ENDING;
@@ -228,7 +298,7 @@ public final class LogLevels {
             return Optional.of(ending ? level : level.confirmedBy(startTime));
         }
         return ending || entry.state() == LogLevelState.ENDED
-                ? Optional.empty()
+                ? level.ended()
                 : Optional.of(level.with(LogLevelState.FAILED,
                         RequestedLevel.error(Objects.requireNonNullElse(entry.error(), ""))));
     }
@@ -255,7 +325,15 @@ public final class LogLevels {
         return byId;
     }
 
-    private static void requireAdmin(Caller caller, NamespaceName namespace) {
+    private static boolean lacksAdmin(ReadView view, Caller caller, NamespaceName namespace) {
+        return NamespaceRules.read(view, namespace).reviewRequired()
+                && !caller.may(Role.ADMIN, AccessScope.of(namespace));
+    }
+
+    private static void requireAdmin(ReadView view, Caller caller, NamespaceName namespace) {
+        if (!lacksAdmin(view, caller, namespace)) {
+            return;
+        }
         try {
             caller.require(Role.ADMIN, AccessScope.of(namespace));
         } catch (ForbiddenException e) {
@@ -264,8 +342,8 @@ public final class LogLevels {
         }
     }
 
-    private static void requireSupport(ReadView view, InstanceKey instance) {
-        switch (support(view, instance)) {
+    private static void requireSupport(LevelView levels, InstanceKey instance) {
+        switch (levels.support(instance)) {
             case ENABLED -> {
             }
             case DISABLED -> throw conflict("Instance " + instance + " has opted out of temporary log levels with"
@@ -277,20 +355,20 @@ public final class LogLevels {
         }
     }
 
-    private static void requireRoom(ReadView view, KeyRange range, int most, String owner) {
-        if (view.count(range) >= most) {
+    private static void requireRoom(LevelView levels, String prefix, int most, String owner) {
+        if (levels.keys(prefix).filter(levels::hasOwn).count() >= most) {
             throw conflict(owner + " has " + most + " instances with temporary log levels, which is the limit."
                     + " End some, or wait until they end");
         }
     }
 
-    private static void requireRoom(InstanceKey instance, List<StoredLevel> levels) {
+    private static void requireRoom(String owner, List<StoredLevel> levels) {
         if (levels.stream().filter(level -> level.state() != LogLevelState.ENDING).count() > MAX_LEVELS) {
-            throw conflict("Instance " + instance + " has " + MAX_LEVELS
+            throw conflict(owner + " has " + MAX_LEVELS
                     + " temporary log levels, which is the limit. End one first");
         }
         if (levels.size() > 2 * MAX_LEVELS) {
-            throw conflict("Instance " + instance + " has not confirmed the end of earlier log levels."
+            throw conflict(owner + " has not confirmed the end of earlier log levels."
                     + " Check that it reaches Roster, or wait until they end");
         }
     }
@@ -299,52 +377,9 @@ public final class LogLevels {
         return new ProblemException(ProblemReport.of(ProblemKind.CONFLICT, detail));
     }
 
-    private InstanceLogLevels show(ReadView view, InstanceKey instance) {
-        Instant now = clock.instant();
-        LogLevelSupport support = support(view, instance);
-        String startTime = startTime(view, instance);
-        return new InstanceLogLevels(view.revision().value(), support,
-                NamespaceRules.read(view, instance.service().namespace()).reviewRequired(),
-                current(view.find(key(instance)), now).stream()
-                        .map(level -> level.show(now,
-                                support == LogLevelSupport.ENABLED && Objects.equals(level.startTime(), startTime)))
-                        .toList());
-    }
-
-    /** Tells a process from its predecessor with the same id. */
-    private static @Nullable String startTime(ReadView view, InstanceKey instance) {
-        return RegistryView.withUnhealthy(view).findInstance(instance)
-                .map(found -> found.registration().traits().metadata().get("start-time")).orElse(null);
-    }
-
-    /** Reads what the instance itself registered: an operator's override cannot undo an opt-out. */
-    private static LogLevelSupport support(ReadView view, InstanceKey instance) {
-        return RegistryView.withUnhealthy(view).findInstance(instance)
-                .map(found -> switch (found.registration().traits().metadata().getOrDefault(LogLevelSupport.METADATA,
-                        "")) {
-                    case "enabled" -> LogLevelSupport.ENABLED;
-                    case "disabled" -> LogLevelSupport.DISABLED;
-                    default -> LogLevelSupport.UNSUPPORTED;
-                }).orElse(LogLevelSupport.UNREGISTERED);
-    }
-
-    /** The lease is that of the longest level, and a new leader extends it, so the record can hold expired levels. */
-    private static List<StoredLevel> current(Optional<KeyValue> stored, Instant now) {
-        return stored.map(StoredLevel::read).orElse(List.of()).stream()
-                .filter(level -> level.remaining(now).isPositive()).toList();
-    }
-
     private static String describe(List<StoredLevel> levels, String logger) {
-        return levels.stream().filter(level -> level.logger().equals(logger) && level.state() != LogLevelState.ENDING)
+        return levels.stream()
+                .filter(level -> level.logger().equals(logger) && level.state().compareTo(LogLevelState.ENDING) < 0)
                 .map(level -> level.request().toString()).findFirst().orElse("as configured");
-    }
-
-    private static Compare unchanged(InstanceKey instance, Optional<KeyValue> seen) {
-        return seen.map(found -> Compare.modifiedAt(found.key(), found.modified()))
-                .orElseGet(() -> Compare.absent(key(instance)));
-    }
-
-    private static Key key(InstanceKey instance) {
-        return Key.of(ROOT + instance.service().namespace() + '/' + instance.service().name() + '!' + instance.id());
     }
 }

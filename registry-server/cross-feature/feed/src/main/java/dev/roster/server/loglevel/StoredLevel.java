@@ -2,6 +2,7 @@ package dev.roster.server.loglevel;
 
 import dev.roster.api.logging.LogLevelState;
 import dev.roster.api.logging.TemporaryLogLevel;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,13 @@ import org.jspecify.annotations.Nullable;
 record StoredLevel(String id, RequestedLevel request, Instant setAt, String setBy, LogLevelState state,
         @Nullable String error, @Nullable String startTime) {
     private static final int VERSION = 1;
+
+    /** Begins the id of a level for all instances, also in the record of an instance. No other id has a hyphen. */
+    static final String SHARED = "all-";
+
+    boolean isShared() {
+        return id.startsWith(SHARED);
+    }
 
     String logger() {
         return request.logger();
@@ -40,12 +49,24 @@ record StoredLevel(String id, RequestedLevel request, Instant setAt, String setB
         return new StoredLevel(id, request, setAt, setBy, LogLevelState.ACTIVE, null, instanceStartTime);
     }
 
+    /** A level for all instances stays in the instance's record, or the instance would get it again. */
+    Optional<StoredLevel> ended() {
+        return isShared() ? Optional.of(with(LogLevelState.ENDED, null)) : Optional.empty();
+    }
+
+    /** A pending level may be in effect already, so only a failed one ends without confirmation. */
+    Optional<StoredLevel> ending() {
+        return state == LogLevelState.FAILED || state == LogLevelState.ENDED
+                ? ended()
+                : Optional.of(with(LogLevelState.ENDING, null));
+    }
+
     /** @param confirmable whether the process that confirmed the level can be the one that is registered now */
-    TemporaryLogLevel show(Instant now, boolean confirmable) {
+    TemporaryLogLevel show(Instant now, boolean confirmable, @Nullable InstanceKey of) {
         return new TemporaryLogLevel(id, logger(), request.level(),
                 state == LogLevelState.ACTIVE && !confirmable ? LogLevelState.PENDING : state,
                 remaining(now).truncatedTo(ChronoUnit.MILLIS), setAt.plus(request.duration()), setAt, setBy,
-                request.reason(), error);
+                request.reason(), error, of == null || isShared() ? null : of.id().value());
     }
 
     static Value write(List<StoredLevel> levels) {

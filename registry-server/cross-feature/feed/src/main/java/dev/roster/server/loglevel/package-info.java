@@ -1,5 +1,6 @@
 /**
  * Temporary log levels. {@code log-levels/<namespace>/<service>!<id>} holds those of one instance, under a lease.
+ * The key without an id holds those for all instances of the service.
  *
  * <h2>Design</h2>
  *
@@ -19,6 +20,8 @@
  * <li>confirmation: the instance reports {@code active}, {@code failed} or {@code ended} by id. The response has the
  *     list again, which corrects an event that was delayed. A level that is ended early or replaced stays listed as
  *     {@code ending} until the instance confirms
+ * <li>all instances: a level of the service is added to each instance's list when that is read, so one write reaches
+ *     them all, also those that start later. An instance's confirmation is a copy in its own record
  * </ul>
  *
  * <p>An application that watches nothing opens a stream for levels alone. A member that has half of its streams in use

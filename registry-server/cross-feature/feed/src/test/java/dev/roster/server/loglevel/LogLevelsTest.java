@@ -9,6 +9,7 @@ import dev.roster.api.logging.LogLevelReportRequest.LevelStateRequest;
 import dev.roster.api.logging.LogLevelRequest;
 import dev.roster.api.logging.LogLevelState;
 import dev.roster.api.logging.LogLevelSupport;
+import dev.roster.api.logging.ServiceLogLevel;
 import dev.roster.api.logging.TemporaryLogLevel;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
@@ -100,7 +101,7 @@ class LogLevelsTest {
         assertThat(states()).containsExactly("ROOT ENDING");
 
         report(second, LogLevelState.ENDED);
-        assertThat(local.store.view().count(LogLevels.range(A))).isZero();
+        assertThat(local.store.view().count(LogLevels.ranges(A).getFirst())).isZero();
         assertThat(local.leases()).isEqualTo(leases);
     }
 
@@ -126,7 +127,7 @@ class LogLevelsTest {
                 .containsExactly(Duration.ofMinutes(10));
 
         local.pass(Duration.ofMinutes(11));
-        assertThat(local.store.view().count(LogLevels.range(A))).isZero();
+        assertThat(local.store.view().count(LogLevels.ranges(A).getFirst())).isZero();
     }
 
     @Test
@@ -200,6 +201,75 @@ class LogLevelsTest {
     void namesTheInvalidField(String field, String logger, String level, Duration duration, String reason) {
         assertThatThrownBy(() -> levels.set(EDITOR, A, new LogLevelRequest(logger, level, duration, reason)))
                 .isInstanceOfSatisfying(InvalidArgumentException.class, e -> assertThat(e.field()).isEqualTo(field));
+    }
+
+    @Test
+    void aLevelOfTheServiceReachesInstancesThatStartLater() {
+        int leases = local.leases();
+        TemporaryLogLevel level = setForAll("com.shop", 10);
+        local.pass(Duration.ofMinutes(4));
+
+        assertThat(levels.receive(INSTANCE, key("starting")).levels()).extracting(TemporaryLogLevel::remaining)
+                .containsExactly(Duration.ofMinutes(6));
+        report(level, LogLevelState.ACTIVE);
+        assertThat(levels.list(EDITOR, A.service()).levels()).singleElement()
+                .satisfies(one -> assertThat(one.confirmed()).isOne());
+
+        local.pass(Duration.ofMinutes(7));
+        assertThat(levels.list(EDITOR, A.service()).levels()).isEmpty();
+        assertThat(local.leases()).isEqualTo(leases);
+    }
+
+    @Test
+    void aLevelOfTheServiceIsEndingUntilItsInstancesConfirm() {
+        TemporaryLogLevel level = setForAll("com.shop", 10);
+        report(level, LogLevelState.ACTIVE);
+
+        assertThat(levels.end(EDITOR, A.service(), "com.shop").levels()).extracting(one -> one.level().state())
+                .containsExactly(LogLevelState.ENDING);
+        report(level, LogLevelState.ENDED);
+        assertThat(levels.list(EDITOR, A.service()).levels()).isEmpty();
+    }
+
+    @Test
+    void theLaterLevelOfALoggerReplacesTheEarlierOne() {
+        TemporaryLogLevel own = set("com.shop", 15);
+        TemporaryLogLevel shared = setForAll("com.shop", 10);
+        assertThat(states()).containsExactly("com.shop ENDING", "com.shop PENDING");
+        report(own, LogLevelState.ENDED);
+
+        TemporaryLogLevel later = set("com.shop", 5);
+        report(shared, LogLevelState.ENDED);
+        assertThat(levels.receive(INSTANCE, A).levels()).containsExactly(later);
+        assertThat(levels.receive(INSTANCE, key("b")).levels()).containsExactly(shared);
+    }
+
+    @Test
+    void confirmationsLeaveRoomForOtherLevels() {
+        TemporaryLogLevel level = setForAll("com.shop", 10);
+        for (int i = 0; i <= LogLevels.MAX_INSTANCES_PER_NAMESPACE; i++) {
+            register(key("i" + i), "enabled");
+            levels.report(INSTANCE, key("i" + i),
+                    new LogLevelReportRequest(List.of(new LevelStateRequest(level.id(), LogLevelState.ACTIVE, null))));
+        }
+
+        assertThat(set("sql", 1).instance()).isEqualTo("a");
+    }
+
+    @Test
+    void aLevelOfTheServiceHasTheRulesOfOneForAnInstance() {
+        register(A, "disabled");
+        assertThatThrownBy(() -> setForAll("x", 1)).hasMessageContaining("No instance");
+        new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0,
+                new NamespaceRules.ReviewRules(true, 1, false, 0));
+
+        assertThatThrownBy(() -> setForAll("x", 1)).hasMessageContaining("requires review");
+        assertThat(levels.list(EDITOR, A.service()).settable()).isFalse();
+    }
+
+    private TemporaryLogLevel setForAll(String logger, int minutes) {
+        return levels.set(EDITOR, A.service(), request(logger, minutes)).levels().stream().map(ServiceLogLevel::level)
+                .filter(level -> level.instance() == null).findFirst().orElseThrow();
     }
 
     private void register(InstanceKey instance, String support) {

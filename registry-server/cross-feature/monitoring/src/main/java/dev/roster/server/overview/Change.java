@@ -41,7 +41,7 @@ public sealed interface Change {
     /** Something was decided about a change set. */
     record OfReview(Instant at, ChangeSet set, Decision decision) implements Change {}
 
-    /** A temporary log level was set. */
+    /** A temporary log level was set, or ended early. */
     record OfLogLevel(Instant at, TemporaryLogLevel level) implements Change {}
 
     /** The maintenance of a host began. */

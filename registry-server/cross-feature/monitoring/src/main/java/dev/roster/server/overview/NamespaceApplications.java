@@ -13,7 +13,6 @@ import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.rollout.analysis.ErrorRate;
 import dev.roster.server.rollout.analysis.RequestHistory;
-import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Application;
 import dev.roster.server.security.ApplicationItems;
@@ -81,9 +80,7 @@ public final class NamespaceApplications {
         addFindings();
         summary.waitingChangeSets().forEach(set -> ownersOf(set).forEach(name -> parts(name).pending++));
         summary.grayReleases().forEach(one -> ownerOf(one.item().name()).ifPresent(name -> parts(name).pending++));
-        CanaryState.of(view, namespace).stream()
-                .filter(one -> one.isRunning() && caller.may(Role.READER, one.service().place()))
-                .forEach(one -> parts(one.service().name().value()).pending++);
+        summary.canaries().forEach(one -> parts(one.service().name().value()).pending++);
     }
 
     private void add(ServiceHealth service) {

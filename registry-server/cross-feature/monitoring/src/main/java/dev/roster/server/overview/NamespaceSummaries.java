@@ -136,7 +136,9 @@ public final class NamespaceSummaries {
                         .filter(one -> caller.may(Role.READER,
                                 AccessScope.of(AccessScope.Kind.ITEMS, namespace, one.item())))
                         .toList(),
-                GitSources.failure(store.view(), caller, namespace).orElse(null));
+                GitSources.failure(store.view(), caller, namespace).orElse(null),
+                CanaryState.of(store.view(), namespace).stream()
+                        .filter(one -> one.isRunning() && caller.may(Role.READER, one.service().place())).toList());
     }
 
     private List<RolloutEvent> rollbacks(Caller caller, NamespaceName namespace, List<GrayRelease> active) {

@@ -14,6 +14,7 @@ import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.health.HealthIssue;
 import dev.roster.server.registry.health.ServiceHealth;
+import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.rollout.cause.Cause;
 import dev.roster.server.rollout.cause.Diagnosis;
 import dev.roster.server.rollout.cause.Incident;
@@ -50,13 +51,14 @@ import org.jspecify.annotations.Nullable;
  * @param tokens those that are in use and about to expire, the next first
  * @param references those that cannot be refreshed from their secret stores
  * @param git why the namespace is not in sync with its Git branch; it belongs to no owner or application
+ * @param canaries those that run or are paused
  */
 public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> items, List<ChangeSet> changeSets,
         int approvals,
         List<GrayRelease> grayReleases, List<OrderedClaims> locks, List<Unreviewed> emergencies,
         List<HostMaintenance> maintenance, List<Regression> regressions, List<Diagnosis> failing,
         List<RolloutEvent> rollbacks, List<TokenExpiries.Expiry> tokens, List<ReferenceStatus> references,
-        Fetch.@Nullable Failure git) {
+        Fetch.@Nullable Failure git, List<CanaryState> canaries) {
 
     private static final Set<ChangeSet.Status> WAITING = Set.of(ChangeSet.Status.IN_REVIEW, ChangeSet.Status.APPROVED,
             ChangeSet.Status.SCHEDULED);
@@ -175,7 +177,8 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                         || service.test(one.cause().service().name().value())),
                 only(rollbacks, one -> isCanary(one) ? service.test(one.name()) : item.test(new ItemName(one.name()))),
                 only(tokens, one -> service.test(one.application())),
-                only(references, one -> item.test(new ItemName(one.item()))), null);
+                only(references, one -> item.test(new ItemName(one.item()))), null,
+                only(canaries, one -> service.test(one.service().name().value())));
     }
 
     static boolean isCanary(RolloutEvent rollout) {

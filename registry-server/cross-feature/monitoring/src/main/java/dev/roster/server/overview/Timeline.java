@@ -128,7 +128,7 @@ public final class Timeline {
                         new Change.OfRotation(one.at(), one.item(), one.references())));
         if (query.topics().contains(Topic.LOG_LEVELS)) {
             logLevels.of(caller, namespace).forEach(one -> page.add(Topic.LOG_LEVELS, one.service(), one.level().id(),
-                    new Change.OfLogLevel(one.level().setAt(), one.level())));
+                    new Change.OfLogLevel(one.at(), one.level())));
         }
         return page.newestFirst();
     }

@@ -65,7 +65,7 @@ class CauseChangesTest {
             new DeliveryReports(local.store, "a", local.clock, meters), local.clock);
     private final Timeline timeline = new Timeline(local.store, new ChangeSets(local.store, local.clock), grays,
             new HostMaintenances(local.store, local.clock), new InstanceHistory(local.store, local.clock),
-            new LogLevelHistory(local.store), requests);
+            new LogLevelHistory(local.store, local.clock), requests);
 
     @BeforeEach
     void publish() {

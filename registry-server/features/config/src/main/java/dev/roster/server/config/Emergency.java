@@ -92,6 +92,11 @@ public record Emergency(String by, String reason, long changeSet, boolean onCall
         return new Emergency(caller.name(), checked(field, reason), 0, true);
     }
 
+    /** Returns whether {@link #toUndo} lets a caller stop the rollout of an item, with a reason unless the caller edits it. */
+    public static boolean mayStop(Caller caller, AccessScope item) {
+        return caller.may(Role.EDITOR, item) || caller.isOnCall(item);
+    }
+
     /** Denies a user who is on call a state that ended too long ago. */
     public void requireRecent(Instant ended, Instant now) {
         if (onCall && ended.isBefore(now.minus(ON_CALL_REACH))) {

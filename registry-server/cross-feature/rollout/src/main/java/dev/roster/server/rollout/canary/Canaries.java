@@ -5,6 +5,7 @@ import dev.roster.api.canary.CanaryActionRequest;
 import dev.roster.api.canary.CanaryActionRequest.CanaryAction;
 import dev.roster.api.canary.CanaryReason;
 import dev.roster.api.canary.CanaryStatus;
+import dev.roster.api.rollout.Rollout;
 import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.RoutingRules;
@@ -66,12 +67,12 @@ public final class Canaries {
         CanaryState state = state(view, service, plan);
         CanaryState.Verdict verdict = state.verdict();
         if (verdict != null) {
-            return status(view, plan, state, verdict.reason(), verdict.canary(), verdict.baseline(), List.of(),
+            return status(caller, view, plan, state, verdict.reason(), verdict.canary(), verdict.baseline(), List.of(),
                     RollbackCause.of(view, state).map(cause -> new RolloutAnalysis("failed", cause, null, null, cause))
                             .orElse(null));
         }
         StepJudge.Judged judged = judge.judge(view, plan, state);
-        return status(view, plan, state, judged.reason(), judged.sample().canary().summary(),
+        return status(caller, view, plan, state, judged.reason(), judged.sample().canary().summary(),
                 judged.sample().baseline().summary(), judged.unheard(), judged.analysis());
     }
 
@@ -81,13 +82,57 @@ public final class Canaries {
                 .filter(state -> caller.may(Role.READER, state.service().place())).toList();
     }
 
-    private static CanaryStatus status(ReadView view, CanaryPlan plan, CanaryState state, CanaryReason reason,
+    private static CanaryStatus status(Caller caller, ReadView view, CanaryPlan plan, CanaryState state,
+            CanaryReason reason,
             CallSummary canary,
             CallSummary baseline, List<String> unheard, @Nullable RolloutAnalysis analysis) {
         return new CanaryStatus(state.version(), state.baseline(), state.phase(), reason, state.share().percent(),
                 state.step(), plan.steps(), plan.interval(), plan.minCalls(), state.since(), state.by(), canary,
                 baseline, unheard, RoutingReports.percents(view, state.service()).getOrDefault(state.version(), 0.0),
-                analysis);
+                analysis,
+                offered(view, plan, state).filter(action -> may(caller, view, state.service(), action)).toList(),
+                !caller.may(Role.EDITOR, routingItem(state.service())));
+    }
+
+    /** Returns the actions that make sense in a state. */
+    private static Stream<CanaryAction> offered(ReadView view, CanaryPlan plan, CanaryState state) {
+        return switch (state.phase()) {
+            case RUNNING -> Stream.of(CanaryPause.holds(view, state) ? CanaryAction.RESUME : CanaryAction.PAUSE,
+                    CanaryAction.ADVANCE, CanaryAction.PROMOTE, CanaryAction.ROLL_BACK)
+                    .filter(action -> action != CanaryAction.ADVANCE || state.step() < plan.steps().size());
+            case PROMOTED -> Stream.of(CanaryAction.ROLL_BACK);
+            case ROLLED_BACK -> Stream.of(CanaryAction.RESTART);
+        };
+    }
+
+    private static boolean may(Caller caller, ReadView view, ServiceKey service, CanaryAction action) {
+        AccessScope item = routingItem(service);
+        return action == CanaryAction.ROLL_BACK
+                ? Emergency.mayStop(caller, item)
+                : caller.may(Role.EDITOR, item) && (!skipsReview(view, service, action)
+                        || caller.may(Role.ADMIN, AccessScope.of(service.namespace())));
+    }
+
+    private static boolean skipsReview(ReadView view, ServiceKey service, CanaryAction action) {
+        return (action == CanaryAction.PROMOTE || action == CanaryAction.ADVANCE)
+                && NamespaceRules.read(view, service.namespace()).reviewRequired();
+    }
+
+    private static AccessScope routingItem(ServiceKey service) {
+        return AccessScope.of(AccessScope.Kind.ITEMS, service.namespace(),
+                RoutingRules.itemName(service.name().value()));
+    }
+
+    /** Describes a canary from the local replica alone; empty if its plan has just been replaced. Checks no access. */
+    public Optional<Rollout> describe(CanaryState state, @Nullable RolloutAnalysis analysis) {
+        ReadView view = store.view();
+        ServiceKey service = state.service();
+        return RoutingItems.find(view, service).map(RoutingRules::canary).filter(state::belongsTo)
+                .map(plan -> new Rollout("canary", service.name().value(), state.version(),
+                        state.isRunning() && CanaryPause.holds(view, state) ? "paused" : state.describe(view).status(),
+                        state.step(), plan.steps().size(),
+                        RoutingReports.percents(view, service).getOrDefault(state.version(), 0.0), state.since(),
+                        analysis, service.namespace().value(), state.by(), null, null, null));
     }
 
     /**
@@ -97,8 +142,7 @@ public final class Canaries {
      * @return the revision of the change
      */
     public long act(Caller caller, ServiceKey service, CanaryActionRequest request) {
-        AccessScope item = AccessScope.of(AccessScope.Kind.ITEMS, service.namespace(),
-                RoutingRules.itemName(service.name().value()));
+        AccessScope item = routingItem(service);
         CanaryAction action = request.action();
         if (action != CanaryAction.ROLL_BACK) {
             caller.require(Role.EDITOR, item);
@@ -116,8 +160,7 @@ public final class Canaries {
             AuditContext.handlesIncident();
         }
         return OptimisticChange.byThePresent(store, view -> {
-            if ((action == CanaryAction.PROMOTE || action == CanaryAction.ADVANCE)
-                    && NamespaceRules.read(view, service.namespace()).reviewRequired()) {
+            if (skipsReview(view, service, action)) {
                 caller.require(Role.ADMIN, AccessScope.of(service.namespace()));
             }
             CanaryPlan plan = plan(view, service);

@@ -1,19 +1,20 @@
 package dev.roster.server.api.canary;
 
-import dev.roster.api.canary.CanaryStatus;
 import dev.roster.api.rollout.Rollout;
 import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.api.rollout.RolloutList;
+import dev.roster.server.api.wire.GrayRecords;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.config.gray.Trial;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
-import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.GrayAnalysis;
 import dev.roster.server.rollout.canary.Canaries;
+import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.ReadOptions;
@@ -22,7 +23,6 @@ import dev.roster.server.web.RevisionHeader;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -41,15 +41,17 @@ final class RolloutsController {
 
     private final GrayReleases releases;
 
+    private final GrayWarnings warnings;
     private final GrayAnalysis analysis;
 
     private final Canaries canaries;
     private final ReadFence fence;
 
-    RolloutsController(GrayReleases releases, GrayAnalysis analysis,
+    RolloutsController(GrayReleases releases, GrayWarnings warnings, GrayAnalysis analysis,
             Canaries canaries, ReadFence fence) {
         this.releases = releases;
 
+        this.warnings = warnings;
         this.analysis = analysis;
 
         this.canaries = canaries;
@@ -72,7 +74,7 @@ final class RolloutsController {
                         releases.lastEnded(caller, where, limit).stream())
                         .map(one -> new Entry(one.isActive(), since(one), () -> Optional.of(describe(caller, one)))),
                 canaries.list(caller, where).stream()
-                        .map(one -> new Entry(one.isRunning(), one.since(), () -> describe(caller, one.service()))))
+                        .map(one -> new Entry(one.isRunning(), one.since(), () -> describe(caller, one))))
                 .sorted(Comparator.comparing(Entry::active).thenComparing(Entry::since).reversed()).toList();
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision))
                 .body(new RolloutList((int) all.stream().filter(Entry::active).count(),
@@ -85,31 +87,18 @@ final class RolloutsController {
 
     private Rollout describe(Caller caller, GrayRelease release) {
         Trial trial = releases.trial(release);
-        int clients = release.isActive() ? trial.clients().count() : 0;
-        return new Rollout("gray_release", release.item().name().value(), Long.toString(release.version()),
-                release.status().name().toLowerCase(Locale.ROOT), release.step(), release.plan().steps().size(),
-                clients == 0 ? null : Math.round(10_000.0 * trial.count().clients() / clients) / 100.0, since(release),
-                release.status() == GrayRelease.Status.ROLLED_BACK
-                        ? new RolloutAnalysis("failed",
-                                Objects.requireNonNullElse(release.timeline().getLast().detail(), ""), null, null, null)
-                        : analysis.of(caller, trial));
+        return GrayRecords.rollout(caller, trial, warnings, release.status() == GrayRelease.Status.ROLLED_BACK
+                ? new RolloutAnalysis("failed", Objects.requireNonNullElse(release.timeline().getLast().detail(), ""),
+                        null, null, null)
+                : analysis.of(caller, trial));
     }
 
-    private Optional<Rollout> describe(Caller caller, ServiceKey service) {
-        CanaryStatus canary;
+    private Optional<Rollout> describe(Caller caller, CanaryState canary) {
         try {
-            canary = canaries.get(caller, service);
+            return canaries.describe(canary, canaries.get(caller, canary.service()).analysis());
         } catch (ProblemException e) {
             // Its plan has just been replaced or removed.
             return Optional.empty();
         }
-        RolloutAnalysis verdict = canary.analysis();
-        String status = switch (canary.phase()) {
-            case RUNNING -> verdict != null && "resume".equals(verdict.waitingFor()) ? "paused" : "running";
-            case PROMOTED -> "promoted";
-            case ROLLED_BACK -> canary.by() == null ? "rolled_back" : "aborted";
-        };
-        return Optional.of(new Rollout("canary", service.name().value(), canary.version(), status, canary.step(),
-                canary.steps().size(), canary.actualPercent(), canary.since(), verdict));
     }
 }

@@ -9,6 +9,7 @@ import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.changeset.ChangeSetKey;
+import dev.roster.server.config.gray.GrayRelease.GrayEvent.Kind;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.GrayWarnings;
@@ -26,6 +27,7 @@ import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -151,7 +153,15 @@ final class GrayController {
     private GrayRelease describe(Caller caller, dev.roster.server.config.gray.GrayRelease release) {
         Trial trial = releases.trial(release);
         return GrayRecords.release(caller, trial, warnings, analysis.of(caller, trial),
-                releases.together(caller, release).stream().map(one -> one.item().name().value()).toList());
+                releases.together(caller, release).stream().map(one -> one.item().name().value()).toList(),
+                Stream.of(GrayActionRequest.Action.values())
+                        .filter(action -> releases.allows(caller, release, switch (action) {
+                            case PAUSE -> Kind.PAUSED;
+                            case RESUME -> Kind.RESUMED;
+                            case ADVANCE -> Kind.ADVANCED;
+                            case PROMOTE -> Kind.PROMOTED;
+                            case ABORT -> Kind.ABORTED;
+                        })).toList());
     }
 
     private ResponseEntity<GrayRelease> changed(Caller caller, HttpStatus status,

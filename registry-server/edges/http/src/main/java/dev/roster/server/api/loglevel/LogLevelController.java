@@ -3,9 +3,11 @@ package dev.roster.server.api.loglevel;
 import dev.roster.api.logging.InstanceLogLevels;
 import dev.roster.api.logging.LogLevelReportRequest;
 import dev.roster.api.logging.LogLevelRequest;
+import dev.roster.api.logging.ServiceLogLevels;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.loglevel.LogLevels;
 import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -26,7 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Temporary log levels: operators set and end them, and instances confirm them. */
 @RestController
-@RequestMapping("/api/v1/namespaces/{namespace}/services/{service}/instances/{id}")
+@RequestMapping("/api/v1/namespaces/{namespace}/services/{service}")
 final class LogLevelController {
     private final LogLevels levels;
     private final ReadFence fence;
@@ -36,7 +38,7 @@ final class LogLevelController {
         this.fence = fence;
     }
 
-    @GetMapping("/log-levels")
+    @GetMapping("/instances/{id}/log-levels")
     @RequiresRole(Role.EDITOR)
     ResponseEntity<InstanceLogLevels> list(Caller caller, ReadOptions options, @PathVariable String namespace,
             @PathVariable String service, @PathVariable String id) {
@@ -45,7 +47,7 @@ final class LogLevelController {
         return ok(levels.list(caller, instance));
     }
 
-    @PostMapping(path = "/log-levels", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @PostMapping(path = "/instances/{id}/log-levels", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
     @Audited("log-level.set")
     ResponseEntity<InstanceLogLevels> set(Caller caller, @PathVariable String namespace, @PathVariable String service,
@@ -53,7 +55,7 @@ final class LogLevelController {
         return ok(levels.set(caller, InstanceKey.of(namespace, service, id), request));
     }
 
-    @DeleteMapping("/log-levels/{logger}")
+    @DeleteMapping("/instances/{id}/log-levels/{logger}")
     @RequiresRole(Role.EDITOR)
     @Audited("log-level.end")
     ResponseEntity<InstanceLogLevels> end(Caller caller, @PathVariable String namespace, @PathVariable String service,
@@ -61,12 +63,41 @@ final class LogLevelController {
         return ok(levels.end(caller, InstanceKey.of(namespace, service, id), logger));
     }
 
-    @PutMapping(path = "/log-level-report", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @PutMapping(path = "/instances/{id}/log-level-report", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.APPLICATION)
     @NotAudited(because = "an instance only confirms what an audited request has asked for")
     ResponseEntity<InstanceLogLevels> report(Caller caller, @PathVariable String namespace,
             @PathVariable String service, @PathVariable String id, @RequestBody LogLevelReportRequest report) {
         return ok(levels.report(caller, InstanceKey.of(namespace, service, id), report));
+    }
+
+    @GetMapping("/log-levels")
+    @RequiresRole(Role.EDITOR)
+    ResponseEntity<ServiceLogLevels> listOfService(Caller caller, ReadOptions options, @PathVariable String namespace,
+            @PathVariable String service) {
+        ServiceKey key = ServiceKey.of(namespace, service);
+        fence.await(options.linearizable(), options.minRevision());
+        return ok(levels.list(caller, key));
+    }
+
+    @PostMapping(path = "/log-levels", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @RequiresRole(Role.EDITOR)
+    @Audited("log-level.set")
+    ResponseEntity<ServiceLogLevels> setOnService(Caller caller, @PathVariable String namespace,
+            @PathVariable String service, @RequestBody LogLevelRequest request) {
+        return ok(levels.set(caller, ServiceKey.of(namespace, service), request));
+    }
+
+    @DeleteMapping("/log-levels/{logger}")
+    @RequiresRole(Role.EDITOR)
+    @Audited("log-level.end")
+    ResponseEntity<ServiceLogLevels> endOnService(Caller caller, @PathVariable String namespace,
+            @PathVariable String service, @PathVariable String logger) {
+        return ok(levels.end(caller, ServiceKey.of(namespace, service), logger));
+    }
+
+    private static ResponseEntity<ServiceLogLevels> ok(ServiceLogLevels body) {
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(body.revision())).body(body);
     }
 
     private static ResponseEntity<InstanceLogLevels> ok(InstanceLogLevels body) {

@@ -56,10 +56,12 @@ final class GlobalOverviewController {
     private final ReadFence fence;
     private final ActivityRecords activity;
     private final ReviewTasks tasks;
+    private final ProgressRecords progress;
 
     GlobalOverviewController(NamespaceSummaries summaries, Environments environments, SpaceCensus census,
             ReadFence fence,
-            ActivityRecords activity, ChangeSets sets, Emergencies emergencies) {
+            ActivityRecords activity, ChangeSets sets, Emergencies emergencies, ProgressRecords progress) {
+        this.progress = progress;
         this.tasks = new ReviewTasks(sets, emergencies);
         this.activity = activity;
         this.census = census;
@@ -104,6 +106,8 @@ final class GlobalOverviewController {
                 (int) statuses.stream().filter(one -> one.counts().attention() > 0).count(), sums(statuses),
                 Findings.of(all.stream().map(one -> Map.entry(one.name(), one.summary())), writer, findings),
                 ordered.skip(offset).limit(limit).toList(),
+                progress.of(caller, all.stream().map(one -> Map.entry(one.name(), one.summary())).toList(), _ -> true,
+                        findings),
                 census.warning().map(report -> SpaceRecords.space(report.visibleTo(caller, LARGEST_USERS)))
                         .orElse(null),
                 applications == 0
@@ -137,6 +141,7 @@ final class GlobalOverviewController {
                 sum.applyAsInt(OverviewCounts::untriedItems), sum.applyAsInt(OverviewCounts::regressions),
                 sum.applyAsInt(OverviewCounts::failingServices), sum.applyAsInt(OverviewCounts::rollbacks),
                 sum.applyAsInt(OverviewCounts::expiringTokens), sum.applyAsInt(OverviewCounts::failingStores),
-                sum.applyAsInt(OverviewCounts::failingGitSources), sum.applyAsInt(OverviewCounts::explained));
+                sum.applyAsInt(OverviewCounts::failingGitSources), sum.applyAsInt(OverviewCounts::explained),
+                sum.applyAsInt(OverviewCounts::canaries));
     }
 }

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
@@ -55,9 +56,11 @@ final class OverviewController {
     private final GrayWarnings grayWarnings;
     private final ReadFence fence;
     private final ActivityRecords activity;
+    private final ProgressRecords progress;
 
     OverviewController(NamespaceSummaries situations, SubscriberCounts followers, GrayReleases grayReleases,
-            GrayWarnings grayWarnings, ReadFence fence, ActivityRecords activity) {
+            GrayWarnings grayWarnings, ReadFence fence, ActivityRecords activity, ProgressRecords progress) {
+        this.progress = progress;
         this.activity = activity;
         this.situations = situations;
         this.followers = followers;
@@ -95,7 +98,7 @@ final class OverviewController {
                 shown.approvals(),
                 first(shown.grayReleases(), limit,
                         one -> GrayRecords.release(caller, grayReleases.trial(one), grayWarnings, null,
-                                List.of())),
+                                List.of(), null)),
                 first(shown.locks(), limit, CoordinationRecords::summary),
                 first(shown.maintenance(), limit, one -> Objects.requireNonNull(RegistryRecords.maintenance(one))),
                 HealthRecords.counts(all.owners()), first(shown.ineffectiveItems(), limit, AdoptionRecords::summary),
@@ -105,8 +108,15 @@ final class OverviewController {
                 first(shown.tokens(), limit, OverviewController::token),
                 first(shown.failingStores(), limit, one -> one),
                 shown.git() == null ? null : GitRecords.failure(shown.git()),
-                Findings.of(Stream.of(Map.entry(where, shown)), writer, limit));
+                Findings.of(Stream.of(Map.entry(where, shown)), writer, limit),
+                progress.of(caller, List.of(Map.entry(where, shown)), isShown(owner, application, shown), limit));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
+    }
+
+    private static Predicate<String> isShown(@Nullable String owner, @Nullable String application,
+            NamespaceSummary shown) {
+        return service -> (application == null || application.equals(service)) && (owner == null
+                || shown.services().stream().anyMatch(one -> one.key().name().value().equals(service)));
     }
 
     static OverviewCounts counts(NamespaceSummary shown, int items) {
@@ -117,7 +127,8 @@ final class OverviewController {
                 shown.grayReleases().size(), shown.locks().size(), shown.emergencies().size(),
                 shown.maintenance().size(), shown.ineffectiveItems().size(), shown.untriedItems().size(),
                 shown.otherRegressions().size(), shown.failing().size(), shown.rollbacks().size(),
-                shown.tokens().size(), shown.failingStores().size(), shown.git() == null ? 0 : 1, shown.explained());
+                shown.tokens().size(), shown.failingStores().size(), shown.git() == null ? 0 : 1, shown.explained(),
+                shown.canaries().size());
     }
 
     static ChangeRegression regression(Regression one) {

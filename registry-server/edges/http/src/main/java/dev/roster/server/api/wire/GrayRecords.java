@@ -2,11 +2,13 @@ package dev.roster.server.api.wire;
 
 import dev.roster.api.config.AdoptedVersion;
 import dev.roster.api.config.ClientStates;
+import dev.roster.api.config.GrayActionRequest;
 import dev.roster.api.config.GrayEvent;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayReleaseRequest;
 import dev.roster.api.config.GrayStep;
 import dev.roster.api.config.GrayWarning;
+import dev.roster.api.rollout.Rollout;
 import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.delivery.Adoption.Count;
@@ -15,10 +17,12 @@ import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.config.gray.Trial;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +35,8 @@ public final class GrayRecords {
 
     /** Returns a gray release with its current adoption and warnings. */
     public static GrayRelease release(Caller caller, Trial trial,
-            GrayWarnings warnings, @Nullable RolloutAnalysis analysis, List<String> together) {
+            GrayWarnings warnings, @Nullable RolloutAnalysis analysis, List<String> together,
+            @Nullable List<GrayActionRequest.Action> actions) {
         var release = trial.release();
         GrayPlan plan = release.plan();
         return new GrayRelease(release.item().namespace().value(), release.item().name().value(), release.version(),
@@ -40,9 +45,31 @@ public final class GrayRecords {
                 plan.steps().stream().map(GrayRecords::step).toList(), plan.automatic(), plan.minClients(),
                 plan.maxErrorPercentage(), plan.maxUnhealthyPercentage(), adopted(trial.count()),
                 release.timeline().stream().map(GrayRecords::event).toList(),
-                warnings.of(caller, trial).stream().map(one -> new GrayWarning(one.code(), one.step(),
-                        one.message(), one.instances(), one.blocking())).toList(),
-                analysis, together.isEmpty() ? null : together);
+                warnings(caller, trial, warnings), analysis, together.isEmpty() ? null : together, actions,
+                !caller.may(Role.EDITOR, release.item().place()));
+    }
+
+    /** Returns what a gray release has in common with a canary. */
+    public static Rollout rollout(Caller caller, Trial trial, GrayWarnings warnings,
+            @Nullable RolloutAnalysis analysis) {
+        var release = trial.release();
+        var last = release.timeline().getLast();
+        boolean active = release.isActive();
+        int clients = active ? trial.clients().count() : 0;
+        String by = active ? release.startedBy() : last.by();
+        return new Rollout("gray_release", release.item().name().value(), Long.toString(release.version()),
+                release.status().name().toLowerCase(Locale.ROOT), release.step(), release.plan().steps().size(),
+                clients == 0 ? null : Math.round(10_000.0 * trial.count().clients() / clients) / 100.0,
+                active ? trial.bakingSince() : last.at(), analysis, release.item().namespace().value(),
+                by.equals(dev.roster.server.config.gray.GrayRelease.GrayEvent.AUTOMATIC) ? null : by,
+                active ? null : last.detail(), active ? adopted(trial.count()) : null,
+                active ? warnings(caller, trial, warnings) : null);
+    }
+
+    private static List<GrayWarning> warnings(Caller caller, Trial trial, GrayWarnings warnings) {
+        return warnings.of(caller, trial).stream()
+                .map(one -> new GrayWarning(one.code(), one.step(), one.message(), one.instances(), one.blocking()))
+                .toList();
     }
 
     /** Returns the adoption counts of a version. */

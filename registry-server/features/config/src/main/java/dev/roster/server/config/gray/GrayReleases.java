@@ -372,7 +372,7 @@ public final class GrayReleases {
         if (kind != Kind.PAUSED) {
             ReadView view = Outcome.await(store.linearizableView());
             find(view, item, version).ifPresent(
-                    release -> others(view, release).forEach(one -> caller.require(Role.EDITOR, one.item().place())));
+                    release -> edited(view, release, kind).forEach(one -> caller.require(Role.EDITOR, one.place())));
         }
         return apply(item, version, expectedNumber, caller.name(), kind, details(item, comment));
     }
@@ -456,7 +456,10 @@ public final class GrayReleases {
         if (release.number() != expectedNumber) {
             throw new GrayReleaseMismatchException(item, version, release.number());
         }
-        check(release, kind);
+        String needed = needed(release, kind);
+        if (needed != null) {
+            throw new GrayReleaseStateException(release, needed);
+        }
         int step = kind == Kind.ADVANCED ? release.step() + 1 : release.step();
         Instant now = clock.instant();
         List<GrayRelease> group = Stream.concat(Stream.of(release), others(view, release).stream()).map(one -> {
@@ -469,17 +472,27 @@ public final class GrayReleases {
         return kind == Kind.ADVANCED ? withClients(group) : group;
     }
 
-    private static void check(GrayRelease release, Kind kind) {
-        String needed = switch (kind) {
+    /** Returns the items whose editor it takes to cause an event. Stopping is safe for the others of a group. */
+    private static Stream<ItemKey> edited(ReadView view, GrayRelease release, Kind kind) {
+        return Stream.concat(Stream.of(release), kind == Kind.PAUSED ? Stream.empty() : others(view, release).stream())
+                .map(GrayRelease::item);
+    }
+
+    /** Returns whether a caller can cause an event now. */
+    public boolean allows(Caller caller, GrayRelease release, Kind kind) {
+        return needed(release, kind) == null && (kind == Kind.ABORTED
+                ? Emergency.mayStop(caller, release.item().place())
+                : edited(store.view(), release, kind).allMatch(one -> caller.may(Role.EDITOR, one.place())));
+    }
+
+    private static @Nullable String needed(GrayRelease release, Kind kind) {
+        return switch (kind) {
             case PAUSED -> release.status() == Status.RUNNING && release.hasRoom() ? null : "running, not paused often";
             case RESUMED -> release.status() == Status.PAUSED ? null : "paused";
             case ADVANCED -> release.isActive() && !release.isAtLastStep() ? null : "running, with a step left";
             case STARTED -> "not begun";
             case PROMOTED, ABORTED, ROLLED_BACK -> release.isActive() ? null : "running or paused";
         };
-        if (needed != null) {
-            throw new GrayReleaseStateException(release, needed);
-        }
     }
 
     private static List<Operation> operations(ReadView view, List<GrayRelease> group) {
