@@ -20,6 +20,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.http.CacheControl;
 import org.springframework.web.servlet.LocaleResolver;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
+import org.springframework.web.servlet.config.annotation.ViewControllerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** What the console needs of the web application around it. */
@@ -33,6 +34,11 @@ class ConsoleWeb implements WebMvcConfigurer {
         // Archives carry one fixed time, so only the content can tell whether a browser's copy is current.
         registry.addResourceHandler("/console/assets/**").addResourceLocations("classpath:/console/assets/")
                 .setCacheControl(CacheControl.noCache()).setUseLastModified(false).setEtagGenerator(new AssetTags());
+    }
+
+    @Override
+    public void addViewControllers(ViewControllerRegistry registry) {
+        registry.addRedirectViewController("/", "/console");
     }
 
     /** Named as Spring looks it up; the server has no messages of its own. */

@@ -4,6 +4,7 @@ import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.GrayEvent;
 import dev.roster.api.config.HistoryEntry;
+import dev.roster.api.logging.LogLevelState;
 import dev.roster.api.logging.TemporaryLogLevel;
 import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.ActivityEntry;
@@ -73,8 +74,11 @@ public class ActivityRows {
         }
         TemporaryLogLevel level = entry.logLevel();
         if (level != null) {
-            return plain(entry, service, text("activity.log-level", level.logger(), level.level()), level.reason(),
-                    level.setBy());
+            boolean ended = level.state() == LogLevelState.ENDED;
+            return plain(entry, service, text(ended ? "activity.log-level.ended" : "activity.log-level", level.logger(),
+                    level.level(), Objects.requireNonNullElse(level.instance(), text("activity.log-level.all")),
+                    Math.ceilDiv(level.duration().toSeconds(), 60)), ended ? null : level.reason(),
+                    ended ? null : level.setBy());
         }
         List<String> rotated = entry.rotated();
         if (rotated != null) {

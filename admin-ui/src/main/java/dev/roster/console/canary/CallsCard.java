@@ -4,12 +4,8 @@ import dev.roster.api.canary.CallSummary;
 import dev.roster.api.canary.CanaryStatus;
 import dev.roster.api.canary.ServiceCalls;
 import dev.roster.api.canary.ServiceCalls.VersionCalls;
-import dev.roster.api.config.PublishRules;
-import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
-import dev.roster.console.session.Rights;
-import dev.roster.routing.RoutingRules;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -19,27 +15,19 @@ import org.jspecify.annotations.Nullable;
  * What the page of a service shows of its calls and its canary.
  *
  * @param canary null if it has none
- * @param edits whether the user may override the canary's analysis
- * @param promotes whether that includes advancing and promoting it, which take an admin where review is required
  */
-public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary, boolean edits, boolean promotes) {
-    static final String API_PATH = "/namespaces/{namespace}/services/{service}";
+public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary) {
+    private static final String API_PATH = "/namespaces/{namespace}/services/{service}";
 
     /** The style sheet has so many line styles. */
     private static final int MAX_LINES = 4;
 
     /** Returns the card; null if there is nothing to show. */
-    public static @Nullable CallsCard of(String ns, String service, Rights rights, Api api) {
+    public static @Nullable CallsCard of(String ns, String service, Api api) {
         ServiceCalls calls = api.ask(ApiCall.get(API_PATH + "/calls", ns, service), ServiceCalls.class);
         CanaryStatus canary = api.find(ApiCall.get(API_PATH + "/canary", ns, service), CanaryStatus.class, "not-found")
                 .orElse(null);
-        boolean edits = rights.may(Permission.EDIT_ITEMS, ns, RoutingRules.itemName(service));
-        return canary == null && calls.versions().isEmpty()
-                ? null
-                : new CallsCard(calls, canary, edits,
-                        canary != null && edits && (rights.may(Permission.ADMINISTER, ns) || !api
-                                .ask(ApiCall.get("/namespaces/{namespace}/publish-rules", ns), PublishRules.class)
-                                .reviewRequired()));
+        return canary == null && calls.versions().isEmpty() ? null : new CallsCard(calls, canary);
     }
 
     /** Returns the versions; the canary comes first, so that it is always drawn. */

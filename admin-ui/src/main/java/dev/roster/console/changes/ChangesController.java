@@ -31,6 +31,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/console/ns/{ns}/changes")
 class ChangesController {
     private static final int NAMES = 3;
+    private static final long ENDED_ROLLOUTS = 5;
 
     private static final List<Status> UNDER_WAY = List.of(Status.IN_REVIEW, Status.APPROVED, Status.REJECTED,
             Status.SCHEDULED, Status.OPEN);
@@ -82,10 +83,11 @@ class ChangesController {
         model.addAttribute("inReview", all.stream().filter(set -> set.status() == Status.IN_REVIEW).count());
         model.addAttribute("approved", all.stream().filter(set -> set.status() == Status.APPROVED).count());
         model.addAttribute("failed", all.stream().filter(set -> set.failure() != null).count());
-        Overview overview = api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", Slice.ROWS),
+        Overview overview = api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", 0),
                 Overview.class);
-        RolloutList rollouts = RolloutRow.read(ns, api);
-        model.addAttribute("rollouts", RolloutRow.of(ns, rollouts, overview, api));
+        RolloutList rollouts = api.ask(ApiCall.get("/namespaces/{namespace}/rollouts", ns).query("limit", Slice.ROWS),
+                RolloutList.class);
+        model.addAttribute("rollouts", rollouts.items().stream().limit(rollouts.active() + ENDED_ROLLOUTS).toList());
         model.addAttribute("active", rollouts.active());
         model.addAttribute("unreviewed", overview.counts().emergencies());
         model.addAttribute("rules", Progress.rules(ns, api));

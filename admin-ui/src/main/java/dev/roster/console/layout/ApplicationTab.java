@@ -3,6 +3,7 @@ package dev.roster.console.layout;
 import dev.roster.api.security.Permission;
 import dev.roster.console.session.Rights;
 import dev.roster.routing.Lanes;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -14,7 +15,7 @@ record ApplicationTab(String application, Tab tab) {
 
     /** Its message is {@code app.tab.<key>}. */
     enum Tab {
-        OVERVIEW, CONFIGURATION, FLAGS, TRAFFIC, INSTANCES, ACTIVITY, ACCESS
+        OVERVIEW, CONFIGURATION, FLAGS, TRAFFIC, INSTANCES, LOG_LEVELS, ACTIVITY, ACCESS
     }
 
     /** @param parameter gives those of the query */
@@ -30,8 +31,8 @@ record ApplicationTab(String application, Tab tab) {
             case "effective" -> of(parameter.apply("application"), Tab.CONFIGURATION);
             case "flags" -> of(below.isEmpty() ? parameter.apply("set") : name, Tab.FLAGS)
                     .filter(one -> !one.application.equals("application"));
-            case "services" ->
-                of(name, below.equals("routing") || below.equals("canary") ? Tab.TRAFFIC : Tab.INSTANCES);
+            case "services" -> of(name,
+                    Map.of("routing", Tab.TRAFFIC, "log-levels", Tab.LOG_LEVELS).getOrDefault(below, Tab.INSTANCES));
             case "applications" -> of(name, Tab.ACCESS);
             default -> Optional.empty();
         };
@@ -49,6 +50,7 @@ record ApplicationTab(String application, Tab tab) {
             case FLAGS -> "/flags?set=" + application;
             case TRAFFIC -> "/services/" + application + "/routing";
             case INSTANCES -> "/services/" + application;
+            case LOG_LEVELS -> "/services/" + application + "/log-levels";
             case ACTIVITY -> "/apps/" + application + "/activity";
             case ACCESS -> "/applications/" + application;
         };
@@ -62,6 +64,7 @@ record ApplicationTab(String application, Tab tab) {
             case CONFIGURATION -> item;
             case FLAGS -> rights.may(Permission.READ_ITEMS, namespace, "roster.flags." + application);
             case TRAFFIC, INSTANCES -> service;
+            case LOG_LEVELS -> rights.may(Permission.OPERATE_SERVICES, namespace, application);
         };
     }
 }

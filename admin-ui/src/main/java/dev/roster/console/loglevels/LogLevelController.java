@@ -1,16 +1,15 @@
 package dev.roster.console.loglevels;
 
-import dev.roster.api.logging.InstanceLogLevels;
 import dev.roster.api.logging.LogLevelRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Forms;
-import dev.roster.console.session.Rights;
+import dev.roster.console.services.Services;
+import dev.roster.console.session.Destination;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -21,17 +20,15 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Sets and ends temporary log levels. */
+/** Lists, sets and ends the temporary log levels of a service and its instances. */
 @Controller
-@RequestMapping("/console/ns/{ns}/services/{service}/instances/{id}/log-levels")
+@RequestMapping("/console/ns/{ns}/services/{service}/log-levels")
 class LogLevelController {
-    private static final String BACK = "redirect:/console/ns/{ns}/services/{service}/instances/{id}";
-    private static final List<Integer> MINUTES = List.of(1, 5, 15, 60, 240);
+    private static final String SERVICE = "/namespaces/{namespace}/services/{service}";
 
-    /** The form as it was filled in. */
-    record Form(@Nullable String logger, @Nullable String level, @Nullable Integer minutes, @Nullable String reason) {
-        private static final Form EMPTY = new Form(null, "DEBUG", 15, null);
-
+    /** @param instance empty for all instances */
+    record Form(@Nullable String instance, @Nullable String logger, @Nullable String level, @Nullable Integer minutes,
+            @Nullable String reason) {
         LogLevelRequest request() {
             return new LogLevelRequest(Forms.textOrNull(logger), level,
                     minutes == null ? null : Duration.ofMinutes(minutes), Forms.textOrNull(reason));
@@ -39,43 +36,35 @@ class LogLevelController {
     }
 
     @GetMapping
-    String form(@PathVariable String ns, @PathVariable String service, @PathVariable String id, Rights rights, Api api,
-            Model model) {
-        return show(ns, service, id, Form.EMPTY, rights, api, model);
+    String show(@PathVariable String ns, @PathVariable String service, Form form, Api api, Model model) {
+        model.addAttribute("logLevels", Services.logLevels(ns, service, api)).addAttribute("form", form);
+        model.addAttribute("levels", LogLevelRequest.LEVELS).addAttribute("longest", LogLevelRequest.MAX_DURATION);
+        return "console/loglevels/levels";
     }
 
     @PostMapping
-    String set(@PathVariable String ns, @PathVariable String service, @PathVariable String id, Form form,
-            Rights rights, Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
+    String set(@PathVariable String ns, @PathVariable String service, Form form, Api api, Model model,
+            HttpServletResponse response, RedirectAttributes redirect) {
+        String id = Forms.textOrNull(form.instance());
         try {
-            api.tell(ApiCall.post(LogLevelCard.API_PATH, ns, service, id).body(form.request()));
+            api.tell((id == null
+                    ? ApiCall.post(SERVICE + "/log-levels", ns, service)
+                    : ApiCall.post(SERVICE + "/instances/{id}/log-levels", ns, service, id)).body(form.request()));
             Flash.done(redirect, "log-levels.requested", String.valueOf(form.level()), String.valueOf(form.logger()));
-            return BACK;
+            return "redirect:/console/ns/{ns}/services/{service}/log-levels";
         } catch (RefusedException e) {
-            if (e.problem().violations().stream().anyMatch(violation -> violation.field().equals("logger"))) {
-                response.setStatus(e.status());
-                model.addAttribute("badLogger", true);
-            } else {
-                Forms.showRefusal(e, model, response);
-            }
-            return show(ns, service, id, form, rights, api, model);
+            Forms.showRefusal(e, model, response);
+            return show(ns, service, form, api, model);
         }
     }
 
     @PostMapping("/end")
-    String end(@PathVariable String ns, @PathVariable String service, @PathVariable String id,
-            @RequestParam String logger, Api api, RedirectAttributes redirect) {
-        api.tell(ApiCall.delete(LogLevelCard.API_PATH + "/{logger}", ns, service, id, logger));
+    String end(@PathVariable String ns, @PathVariable String service, @RequestParam String instance,
+            @RequestParam String logger, @RequestParam String back, Api api, RedirectAttributes redirect) {
+        api.tell(instance.isEmpty()
+                ? ApiCall.delete(SERVICE + "/log-levels/{logger}", ns, service, logger)
+                : ApiCall.delete(SERVICE + "/instances/{id}/log-levels/{logger}", ns, service, instance, logger));
         Flash.done(redirect, "log-levels.end-requested", logger);
-        return BACK;
-    }
-
-    private static String show(String ns, String service, String id, Form form, Rights rights, Api api, Model model) {
-        model.addAttribute("logLevels", LogLevelCard.of(ns, service, id, rights,
-                api.ask(ApiCall.get(LogLevelCard.API_PATH, ns, service, id), InstanceLogLevels.class)));
-        model.addAttribute("form", form);
-        model.addAttribute("levels", LogLevelRequest.LEVELS);
-        model.addAttribute("durations", MINUTES.stream().map(Duration::ofMinutes).toList());
-        return "console/loglevels/set";
+        return "redirect:" + Destination.checked(back);
     }
 }

@@ -1,4 +1,4 @@
-/** Temporary log levels: the card on the page of an instance, and the form that sets one. */
+/** Temporary log levels: the tab of an application that lists and sets them. */
 @NullMarked
 package dev.roster.console.loglevels;
 

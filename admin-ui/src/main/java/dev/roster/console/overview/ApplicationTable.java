@@ -31,7 +31,7 @@ record ApplicationTable(List<Column> columns, Slice<Row> rows) {
     record Row(String name, String link, List<Cell> cells) {}
 
     /** @param link null where the application does not exist */
-    record Cell(String namespace, @Nullable String link, String mark, String health, String facts) {}
+    record Cell(String namespace, @Nullable String link, String mark, String health, String facts, int pending) {}
 
     static ApplicationTable of(ApplicationListing listing, Environments environments, MessageSource messages) {
         List<String> all = environments
@@ -46,7 +46,7 @@ record ApplicationTable(List<Column> columns, Slice<Row> rows) {
                     .max(Comparator.comparingInt(one -> all.indexOf(one.namespace()))).orElseThrow();
             rows.add(new Row(Objects.requireNonNullElse(main.originalName(), main.name()), link(main), all.stream()
                     .map(namespace -> worstFirst.stream().filter(one -> one.namespace().equals(namespace)).findFirst()
-                            .map(one -> cell(one, messages)).orElseGet(() -> new Cell(namespace, null, "", "", "")))
+                            .map(one -> cell(one, messages)).orElseGet(() -> new Cell(namespace, null, "", "", "", 0)))
                     .filter(cell -> aligned || cell.link != null).toList()));
         }
         return new ApplicationTable(
@@ -66,9 +66,6 @@ record ApplicationTable(List<Column> columns, Slice<Row> rows) {
             facts.add(status.versions().stream().limit(2)
                     .collect(Collectors.joining(", ", "", status.versions().size() > 2 ? ", …" : "")));
         }
-        if (status.pendingChanges() > 0) {
-            facts.add(messages.getMessage("apps.pending", new Object[]{status.pendingChanges()}, locale));
-        }
         String mark = switch (status.health()) {
             case "failing", "down" -> "down";
             case "none" -> "out";
@@ -77,7 +74,7 @@ record ApplicationTable(List<Column> columns, Slice<Row> rows) {
         return new Cell(status.namespace(), link(status), "status " + mark,
                 messages.getMessage("apps.health." + status.health(),
                         new Object[]{status.healthyInstances(), status.instances()}, locale),
-                String.join(" · ", facts));
+                String.join(" · ", facts), status.pendingChanges());
     }
 
     private static String link(ApplicationStatus status) {

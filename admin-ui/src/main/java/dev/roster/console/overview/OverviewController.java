@@ -45,11 +45,6 @@ class OverviewController {
         this.messages = messages;
     }
 
-    @GetMapping("/")
-    String root() {
-        return "redirect:/console";
-    }
-
     @GetMapping({"/console", "/console/"})
     String dashboard(@ModelAttribute("shell") Shell shell, @RequestParam(defaultValue = "") String q,
             @RequestParam(defaultValue = "0") int from, Rights rights, Api api, Model model) {

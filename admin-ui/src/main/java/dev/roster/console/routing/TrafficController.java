@@ -32,7 +32,7 @@ class TrafficController {
         boolean edits = rights.may(Permission.EDIT_ITEMS, ns, routing.item());
         model.addAttribute("routing", routing).addAttribute("edits", edits);
         model.addAttribute("reads", rights.may(Permission.READ_ITEMS, ns, routing.item()));
-        model.addAttribute("callsCard", CallsCard.of(ns, service, rights, api));
+        model.addAttribute("callsCard", CallsCard.of(ns, service, api));
         if (edits) {
             RoutingRules published = PublishedRules.of(ns, service, api);
             model.addAttribute("plan", published.canary()).addAttribute("inForm", published.rules().stream()

@@ -1,5 +1,6 @@
 package dev.roster.console.services;
 
+import dev.roster.api.logging.ServiceLogLevels;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceReport;
 import dev.roster.api.registry.RememberedOverride;
@@ -35,6 +36,12 @@ public final class Services {
     static List<RememberedOverride> remembered(String ns, String service, Api api) {
         return api.list(ApiCall.get("/namespaces/{namespace}/services/{service}/overrides", ns, service),
                 RememberedOverride.class).items().stream().filter(one -> one.goneAt() != null).toList();
+    }
+
+    /** The temporary log levels of a service and its instances, which only its editors may read. */
+    public static ServiceLogLevels logLevels(String ns, String service, Api api) {
+        return api.ask(ApiCall.get("/namespaces/{namespace}/services/{service}/log-levels", ns, service),
+                ServiceLogLevels.class);
     }
 
     /** An instance, if it is registered. */

@@ -1,5 +1,6 @@
 package dev.roster.console.services;
 
+import dev.roster.api.logging.InstanceLogLevels;
 import dev.roster.api.registry.HealthTree;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceChange;
@@ -19,7 +20,6 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Flash;
-import dev.roster.console.loglevels.LogLevelCard;
 import dev.roster.console.session.Rights;
 import dev.roster.routing.Lanes;
 import dev.roster.routing.RoutingRules;
@@ -64,7 +64,7 @@ class ServicesController {
     @GetMapping("/{service}")
     String service(@PathVariable String ns, @PathVariable String service, InstanceFilter filter,
             @RequestParam(defaultValue = "1") int page, Rights rights, Api api, Model model) {
-        offer(ns, service, rights, model);
+        offer(ns, service, rights, api, model);
         if (Services.readsOnlyConfiguration(ns, service, rights)) {
             return "console/services/hidden";
         }
@@ -114,10 +114,15 @@ class ServicesController {
     @GetMapping("/{service}/instances/{id}")
     String instance(@PathVariable String ns, @PathVariable String service, @PathVariable String id, Rights rights,
             Api api, Model model, HttpServletResponse response) {
-        offer(ns, service, rights, model);
+        offer(ns, service, rights, api, model);
         model.addAttribute("timeline", Timeline.of(history(ns, service, api), change -> change.id().equals(id)));
         Instance instance = Services.findInstance(ns, service, id, api).orElse(null);
-        model.addAttribute("logLevels", LogLevelCard.of(ns, service, id, rights, api));
+        if (rights.may(Permission.OPERATE_SERVICES, ns, service)) {
+            model.addAttribute("ownLevels", api.ask(
+                    ApiCall.get("/namespaces/{namespace}/services/{service}/instances/{id}/log-levels", ns, service,
+                            id),
+                    InstanceLogLevels.class));
+        }
         if (instance == null) {
             response.setStatus(404);
             return "console/services/instance";
@@ -179,10 +184,12 @@ class ServicesController {
                 ServiceHistory.class);
     }
 
-    private static void offer(String ns, String service, Rights rights, Model model) {
+    private static void offer(String ns, String service, Rights rights, Api api, Model model) {
+        boolean edits = rights.may(Permission.OPERATE_SERVICES, ns, service);
         model.addAttribute("name", service);
         model.addAttribute("baseline", Lanes.baselineOf(service));
-        model.addAttribute("edits", rights.may(Permission.OPERATE_SERVICES, ns, service));
+        model.addAttribute("edits", edits).addAttribute("logLevels",
+                edits ? Services.logLevels(ns, service, api) : null);
         model.addAttribute("registers", rights.may(Permission.REGISTER_INSTANCES, ns, service));
         model.addAttribute("maintains", Services.editsAll(ns, rights));
     }

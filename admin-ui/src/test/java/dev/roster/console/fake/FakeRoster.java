@@ -56,6 +56,7 @@ import org.springframework.web.util.UriComponentsBuilder;
  */
 public final class FakeRoster implements Gateway {
     private static final OverviewCounts NONE = new OverviewCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+            0,
             0, 0, 0);
 
     private final InstantSource clock;
@@ -257,7 +258,7 @@ public final class FakeRoster implements Gateway {
                     .map(name -> new Environment(name, 0, false, null, List.of(), null, null, null, null)).toList();
             case "GET /namespaces/*/overview" -> new Overview(target.getPathSegments().get(1), 1, NONE, List.of(),
                     List.of(), List.of(), 0, List.of(), List.of(), List.of(), new ValueCounts(0, List.of()), null, null,
-                    null, null, null, null, null, null, null);
+                    null, null, null, null, null, null, null, null);
             case "GET /overview" -> overview(rights, target.getQueryParams().toSingleValueMap());
             default -> null;
         });
@@ -293,7 +294,7 @@ public final class FakeRoster implements Gateway {
         return new GlobalOverview(1, all.size(), 0, NONE, List.of(),
                 all.stream().skip(Integer.parseInt(query.getOrDefault("offset", "0")))
                         .limit(Integer.parseInt(query.getOrDefault("limit", "100"))).toList(),
-                null, null, null);
+                null, null, null, null);
     }
 
     private void fail() {

@@ -133,7 +133,7 @@ class NothingIsLostIT {
         console.press("Save draft");
         String changeSet = console.page().url();
         console.follow("View gray release");
-        console.follow("Publish to all…");
+        console.press("Publish to all…");
         console.press("Publish version 2 to all");
         console.open(changeSet);
         console.follow("Update draft…");

@@ -57,7 +57,9 @@ class RolloutFormsIT {
 
         console.main().locator("#canary").waitFor();
         check("traffic");
-        console.press("Roll back");
+        console.press("Roll back…");
+        check("question");
+        console.press("Roll back version 2.0");
         console.open("/console/ns/default/changes");
         assertThat(console.main().innerText()).contains("Decided by admin");
         check("list");

@@ -28,7 +28,7 @@ class ApplicationPagesTest extends ChangesTest {
         assertThat(browser.page().select("#applications thead th").eachText()).containsExactly("Application",
                 name + "-dev", name + "-staging", name + "-prod");
         assertThat(browser.page().select("#applications tbody tr").eachText()).containsExactly(
-                name + " 1 of 1 up <b>dev 1 of 1 up <b>staging · 1 pending change 1 of 1 up <b>prod",
+                name + " 1 of 1 up <b>dev 1 of 1 up <b>staging 1 pending change 1 of 1 up <b>prod",
                 name + "batch No instances to show");
         assertThat(shown("th.production")).isEqualTo(name + "-prod");
 
@@ -62,6 +62,7 @@ class ApplicationPagesTest extends ChangesTest {
         open("/apps/orders");
         Elements tabs = browser.page().select(".context-tabs a");
         assertThat(tabs.eachText()).containsExactly("Overview", "Configuration", "Flags", "Traffic", "Instances",
+                "Log levels",
                 "Activity", "Access");
 
         Stream.concat(tabs.eachAttr("href").stream(), Stream.of("/console", "/console/ns/" + namespace + "/activity"))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.overview.Finding;
 import dev.roster.api.overview.GlobalOverview;
+import dev.roster.api.overview.InProgress;
 import dev.roster.api.overview.NamespaceStatus;
 import dev.roster.api.overview.Overview;
 import java.util.List;
@@ -78,7 +79,8 @@ class DashboardPagesTest extends ConsoleTest {
         assertThat(all.findings()).extracting(Finding::name).containsExactly("orders", "limits");
         assertThat(overview("&findings=1&limit=0")).usingRecursiveComparison().ignoringFields("revision")
                 .isEqualTo(
-                        new GlobalOverview(0, 1, 1, all.counts(), all.findings().subList(0, 1), List.of(), null, null,
+                        new GlobalOverview(0, 1, 1, all.counts(), all.findings().subList(0, 1), List.of(),
+                                new InProgress(List.of(), List.of()), null, null,
                                 List.of()));
     }
 

@@ -3,11 +3,13 @@ package dev.roster.server.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.logging.InstanceLogLevels;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LogLevelPagesTest extends ConsoleTest {
     private static final String INSTANCE = "/services/orders/instances/a";
+    private static final String LEVELS = "/services/orders/log-levels";
 
     @Test
     void saysInEffectAndEndedOnlyWhenTheInstanceHasConfirmed() {
@@ -18,7 +20,8 @@ class LogLevelPagesTest extends ConsoleTest {
 
         browser.click("Set log level…");
         browser.press(browser.button("Set level"), Map.of("logger", " com.shop ", "reason", "<b>ticket</b>"));
-        assertThat(card()).contains("com.shop DEBUG Not confirmed", "Ends in 15 min", "Set by admin", "<b>ticket</b>");
+        assertThat(card()).contains("com.shop DEBUG Not confirmed", "On a. For 15 min", "Set by admin",
+                "<b>ticket</b>");
 
         report("\"active\"");
         assertThat(card()).contains("In effect");
@@ -38,7 +41,7 @@ class LogLevelPagesTest extends ConsoleTest {
 
         report("\"failed\",\"error\":\"No logging system\"");
 
-        assertThat(card()).contains("Failed", "No logging system", "Remove").doesNotContain("Ends in");
+        assertThat(card()).contains("Failed", "No logging system", "Remove").doesNotContain("For 15 min");
     }
 
     @Test
@@ -59,14 +62,15 @@ class LogLevelPagesTest extends ConsoleTest {
     void keepsTheFormWhenTheLoggerIsInvalid() {
         registerWith("enabled");
         signInAsAdmin();
-        open(INSTANCE + "/log-levels");
+        open(LEVELS);
 
         browser.press(browser.button("Set level"), Map.of("logger", "com.shop.*", "level", "TRACE", "minutes", "60"));
 
         assertThat(browser.status()).isEqualTo(400);
         assertThat(browser.page().select("#logger-error").text()).contains("such as com.shop");
         assertThat(browser.page().select("#logger").val()).isEqualTo("com.shop.*");
-        assertThat(browser.page().select("main option[selected]").eachAttr("value")).containsExactly("TRACE", "60");
+        assertThat(browser.page().select("main option[selected]").eachAttr("value")).containsExactly("TRACE");
+        assertThat(browser.page().select("#minutes").val()).isEqualTo("60");
     }
 
     @Test
@@ -94,8 +98,36 @@ class LogLevelPagesTest extends ConsoleTest {
         open(INSTANCE);
         assertThat(browser.status()).isEqualTo(200);
         assertThat(browser.body()).doesNotContain("com.shop");
-        open(INSTANCE + "/log-levels");
+        open(LEVELS);
         assertThat(browser.status()).isEqualTo(403);
+    }
+
+    @Test
+    void setsALevelForAllInstancesAndMarksItWhileItLasts() {
+        registerWith("enabled");
+        signInAsAdmin();
+        open("/apps/orders");
+        browser.click("Log levels");
+        browser.press(browser.button("Set level"), Map.of("logger", "com.shop", "minutes", "10"));
+        register("orders", "b", ",\"metadata\":{\"roster.log-levels\":\"enabled\"}");
+        register("orders", "other-client", "");
+        report("\"active\"");
+
+        open("/services/orders");
+        assertThat(browser.page().select("#instances tr:has(a[href=#log-levels]) th").eachText()).containsExactly("a",
+                "b");
+        for (String page : List.of("/console", "/console/ns/" + namespace,
+                "/console/ns/" + namespace + "/apps/orders")) {
+            browser.open(page);
+            assertThat(browser.page().select("li.log-level:has(a[href*='/" + namespace + "/'])").text()).as(page)
+                    .contains("com.shop DEBUG In effect", "On all instances. For 10 min", "Confirmed by 1 of 2");
+        }
+        browser.press(browser.page().selectFirst("li.log-level button"), Map.of());
+        assertThat(browser.page().select("h1").text()).isEqualTo("orders");
+        assertThat(browser.page().select("li.log-level").text()).contains("Ending");
+        open("/activity");
+        assertThat(browser.page().select("main").text()).contains("set to DEBUG on all instances for 10 min",
+                "on all instances ended early");
     }
 
     private void registerWith(String support) {

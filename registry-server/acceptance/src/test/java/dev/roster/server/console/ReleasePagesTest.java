@@ -49,12 +49,13 @@ class ReleasePagesTest extends ChangesTest {
         open(PAGE);
         push("Pause");
         assertThat(shown(".verdict")).endsWith("The release is paused.");
+        assertThat(shown("#state")).isEqualTo("Paused at step 1 of 3");
         push("Resume");
         push("Next step now");
         push("Next step now");
         assertThat(shown("[aria-current=step] b")).isEqualTo("Step 3");
         assertThat(offered()).doesNotContain("Next step now");
-        browser.click("Publish to all…");
+        push("Publish to all…");
         assertThat(stored("/configs/orders")).contains("timeout: 5s");
         push("Publish version 2 to all", Map.of("comment", "looks fine"));
 
@@ -68,10 +69,10 @@ class ReleasePagesTest extends ChangesTest {
         open(PAGE);
         advance(1);
         push("Next step now");
-        assertThat(shown("[role=alert]")).contains("Nothing was done");
+        assertThat(shown("main > .notice")).contains("Nothing was done");
         assertThat(shown("[aria-current=step] b")).isEqualTo("Step 2");
 
-        browser.click("Abort…");
+        push("Abort…");
         advance(2);
         push("Abort version 2");
 
@@ -89,6 +90,19 @@ class ReleasePagesTest extends ChangesTest {
 
         assertThat(shown(".verdict")).startsWith("A gray release must end first.");
         assertThat(browser.link("View gray release").attr("href")).endsWith(PAGE);
+    }
+
+    @Test
+    void isAbortedByAUserOnCallWithAReason() {
+        browser.signIn(userWith("{\"role\":\"reader\"},{\"role\":\"editor\",\"kind\":\"on_call\"}"));
+        open(PAGE);
+        assertThat(browser.page().select("#moves button").eachText()).containsExactly("Abort…");
+
+        push("Abort…");
+        assertThat(browser.page().select("#comment[required]")).hasSize(1);
+        push("Abort version 2", Map.of("comment", "checkout fails"));
+
+        assertThat(shown(".events li:first-child")).contains("Aborted at step 1", "checkout fails");
     }
 
     private void advance(long seen) {

@@ -26,7 +26,7 @@ class RolloutPagesTest extends ConsoleTest {
 
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             open("/changes");
-            assertThat(browser.page().select("#releases").text()).contains("web 2.0 canary Running step 1 of 3",
+            assertThat(browser.page().select("#releases").text()).contains("web 2.0 canary Step 1 of 3",
                     "No healthy instance has version 2.0", "orders 2 gray release", "Not judged: No client reports");
         });
         assertThat(send(here("/configs/orders")).body()).contains("size: 1");
