@@ -64,13 +64,14 @@ class OverviewPagesTest extends ConsoleTest {
         publish("orders", "a: 1\n");
         call("POST", "/instances/actions",
                 "{\"action\":\"remove\",\"service\":\"orders\",\"ids\":[\"a\"],\"preview\":true}");
+        call("POST", "/instances/actions", "{\"action\":\"remove\",\"service\":\"orders\",\"ids\":[\"a\"]}");
         signInAsAdmin();
         open("");
 
         assertThat(browser.link("Open the audit log").attr("href")).endsWith("/audit?namespace=" + namespace);
         Awaitility.await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(send(asAdmin("/api/v1/audit?namespace=" + namespace)).body())
-                        .contains("instance.preview").doesNotContain("instance.bulk"));
+                        .containsOnlyOnce("instance.bulk").doesNotContain("instance.preview"));
     }
 
     @Test

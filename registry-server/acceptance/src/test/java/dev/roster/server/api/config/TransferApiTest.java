@@ -54,7 +54,7 @@ class TransferApiTest extends ServerTest {
 
         Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(
                 read(send(asAdmin("/api/v1/audit?target=import-audit")), JsonNode.class).findValuesAsString("action"))
-                .containsExactlyInAnyOrder("config.preview", "config.preview", "config.create-change-set"));
+                .containsExactlyInAnyOrder("config.create-change-set"));
     }
 
     @Test

@@ -92,6 +92,7 @@ public final class AuditContext {
         private final Map<String, AuditChange> changes = new LinkedHashMap<>();
         private final Permits permits = new Permits();
         private volatile boolean stored;
+        private volatile boolean preview;
         private volatile WritePriority priority = WritePriority.ORDINARY;
 
         public Act(Caller caller, String action, Map<String, String> target, @Nullable String requestId) {
@@ -145,6 +146,10 @@ public final class AuditContext {
             List<AuditChange> first = new ArrayList<>(all.subList(0, MAX_CHANGES));
             first.add(new AuditChange("more", "", rest + (rest == 1 ? " further change" : " further changes")));
             return List.copyOf(first);
+        }
+
+        boolean isPreview() {
+            return preview;
         }
 
         /** Notes that an entry was stored with the change. */
@@ -216,6 +221,16 @@ public final class AuditContext {
     /** Renames the current action, when it turns out to do more than its name said. */
     public static void rename(String action) {
         current().ifPresent(act -> act.action = action);
+    }
+
+    /**
+     * Declares that the current action is a preview, which gets no entry, like any other read.
+     *
+     * @param action its name in case it has to write after all, such as a first data key
+     */
+    public static void preview(String action) {
+        rename(action);
+        current().ifPresent(act -> act.preview = true);
     }
 
     /** Adds a value from the request body to the target of the current action; does nothing for null. */

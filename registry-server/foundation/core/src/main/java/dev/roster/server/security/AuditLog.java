@@ -51,6 +51,9 @@ public final class AuditLog {
 
     /** Logs the outcome of an action, and stores it unless it was stored with the change. */
     public void record(AuditContext.Act act, String outcome) {
+        if (act.isPreview() && !act.isStored()) {
+            return;
+        }
         Deed deed = Deed.of(act, outcome);
         if (!act.isStored() || !outcome.equals(DONE)) {
             sink.add(deed);

@@ -11,6 +11,7 @@ import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.ServedRequests;
 import dev.roster.server.rollout.canary.CallStatistics;
 import dev.roster.server.rollout.canary.Canaries;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -80,6 +81,8 @@ final class CanaryController {
     @Audited("canary.act")
     ResponseEntity<Void> act(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @RequestBody CanaryActionRequest request) {
+        AuditContext.addToTarget("step", request.action());
+        AuditContext.addToTarget("version", request.version());
         long revision = canaries.act(caller, ServiceKey.of(namespace, service), request);
         return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(revision)).build();
     }

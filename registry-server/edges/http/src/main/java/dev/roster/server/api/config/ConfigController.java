@@ -166,7 +166,7 @@ final class ConfigController {
                 new ItemUndo.Options(Boolean.TRUE.equals(request.restoreSecrets()),
                         Boolean.TRUE.equals(request.enableFlags()), false));
         if (Boolean.TRUE.equals(request.preview())) {
-            AuditContext.rename("config.preview-undo");
+            AuditContext.preview("config.preview-undo");
             // A preview is shown to people, so it has no secret in plain text.
             Published next = VersionTag.change(ifMatch, current(caller, key),
                     seen -> releases.previewApproved(caller, change.apply(seen)));

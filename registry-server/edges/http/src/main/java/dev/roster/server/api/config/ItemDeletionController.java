@@ -46,7 +46,7 @@ final class ItemDeletionController {
             @RequestParam(required = false) @Nullable String preview) {
         ItemKey key = ConfigController.key(namespace, item);
         if (QueryFlag.read("preview", preview)) {
-            AuditContext.rename("config.preview-delete");
+            AuditContext.preview("config.preview-delete");
             caller.require(Role.EDITOR, key.place());
             long revision = fence.await(true, 0);
             var _ = releases.getRelease(caller, key);

@@ -164,7 +164,7 @@ final class TransferController {
     /** A request that publishes nothing must not be audited as an import. */
     private static void nameInAudit(ImportOptions options) {
         if (options.preview()) {
-            AuditContext.rename("config.preview");
+            AuditContext.preview("config.preview");
         } else if (options.changeSet() != null) {
             AuditContext.rename("config.create-change-set");
         }

@@ -105,7 +105,7 @@ final class EnvironmentController {
             @RequestParam(defaultValue = "false") boolean purge) {
         NamespaceName name = name(environment);
         if (preview) {
-            AuditContext.rename("environment.preview-delete");
+            AuditContext.preview("environment.preview-delete");
         }
         Deletion deletion = preview ? deletions.preview(caller, name, purge) : deletions.delete(caller, name, purge);
         return written(false).body(deletion);

@@ -107,7 +107,7 @@ final class OperatorController {
             String reason = request.reason();
             return done(caller, actions.applyToAll(caller, where, filter, action), reason == null ? "" : reason);
         }
-        AuditContext.rename("instance.preview");
+        AuditContext.preview("instance.preview");
         Changes changes = actions.preview(caller, where, filter, action);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(changes.revision()))
                 .body(RegistryRecords.changes(changes, true));

@@ -85,7 +85,7 @@ final class ApplicationController {
             @RequestParam(required = false) @Nullable String preview, HttpServletResponse response) {
         ApplicationName name = name(namespace, application);
         if (QueryFlag.read("preview", preview)) {
-            AuditContext.rename("application.preview-delete");
+            AuditContext.preview("application.preview-delete");
             Deletion deletion = retirements.describeAccount(caller, name);
             RevisionHeader.set(response, fence.await(false, 0));
             return ResponseEntity.ok(deletion);

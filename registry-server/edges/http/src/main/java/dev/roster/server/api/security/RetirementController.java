@@ -55,7 +55,7 @@ final class RetirementController {
             HttpServletResponse response) {
         boolean previews = QueryFlag.read("preview", preview);
         if (previews) {
-            AuditContext.rename("application.preview-retire");
+            AuditContext.preview("application.preview-retire");
         }
         Retirement result = retirements.retire(caller, application, where(namespace, allEnvironments), previews);
         RevisionHeader.set(response, fence.await(false, 0));
