@@ -5284,8 +5284,10 @@ paths:
       parameters:
         - $ref: '#/components/parameters/namespace'
         - {name: application, in: query, description: 'Only what can reach this application', schema: {type: string}}
-        - {name: topics, in: query, description: 'Some of configuration, flags, routing, deployments, instances, log_levels and reviews, with commas', schema: {type: string}}
+        - {name: topics, in: query, description: 'Some of configuration, flags, routing, deployments, instances, log_levels and reviews, with commas. Routine restarts are folded, unless it is only instances', schema: {type: string}}
         - {name: contains, in: query, description: 'Text that the name of the item or service must contain', schema: {type: string}}
+        - {name: by, in: query, description: 'Text that the name of the author must contain. A version also counts for the writers of its change set', schema: {type: string}}
+        - {name: property, in: query, description: 'Text that the name of a changed property or flag must contain, in any spelling. A page searches 500 changes, so a short one may have a nextCursor', schema: {type: string, maxLength: 256}}
         - {name: since, in: query, description: 'The oldest time', schema: {type: string, format: date-time}}
         - {name: until, in: query, description: 'The newest time', schema: {type: string, format: date-time}}
         - {name: details, in: query, description: 'Whether versions come with their effect and change set', schema: {type: boolean, default: true}}
@@ -11883,6 +11885,7 @@ components:
         effect: {$ref: '#/components/schemas/VersionEffect', description: 'What the version has changed; absent if that is no longer known'}
         rotated: {type: array, items: {type: string}, description: 'The references of the item that got a new value from their store; only the last rotation of each is known'}
         decision: {$ref: '#/components/schemas/HistoryEntry'}
+        restarts: {type: integer, format: int32, description: 'How many routine restarts of instances it stands for; its change is the last start'}
     VersionEffect:
       type: object
       description: 'What a version has changed in its item'
@@ -12346,6 +12349,8 @@ components:
         conflicts: {type: array, items: {$ref: '#/components/schemas/UndoNote'}}
         kept: {type: array, items: {$ref: '#/components/schemas/UndoNote'}}
         rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}}
+        deletions: {type: array, items: {$ref: '#/components/schemas/Deletion'}, description: 'Of a preview, those that need a confirmation; left out if none does'}
+        companions: {type: object, additionalProperties: {type: integer, format: int64}, description: 'Of a preview for one version, up to 20 versions of other items that were published with it'}
     ChangedConfig:
       type: object
       required: [name, version]
@@ -13400,6 +13405,7 @@ components:
         drafts: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/PromotionDraft'}}
         rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}, description: Running clients that will reject a document; left out if none is known}
         git: {$ref: '#/components/schemas/GitProposal'}
+        deletions: {type: array, items: {$ref: '#/components/schemas/Deletion'}, description: 'Of a preview, those that need a confirmation; left out if none does'}
     EnvironmentSpecific:
       type: object
       required: [properties]

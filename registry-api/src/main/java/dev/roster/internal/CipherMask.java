@@ -20,13 +20,16 @@ public final class CipherMask {
     /** Follows a secret that was set again. Its value is not compared, so it may equal the one before. */
     public static final String NEW = "(new)";
 
+    /** What stands in place of a secret. */
+    public static final String MASK = "{cipher}***";
+
     private static final Pattern ENCRYPTED = Pattern.compile("\\{cipher}rs1\\.[\\w-]*");
 
     private CipherMask() {}
 
     /** Masks a document or a value. */
     public static String mask(String text) {
-        return ENCRYPTED.matcher(text).replaceAll("{cipher}***");
+        return ENCRYPTED.matcher(text).replaceAll(MASK);
     }
 
     /** Masks the second text of a difference, so that a replaced secret does not look unchanged. */

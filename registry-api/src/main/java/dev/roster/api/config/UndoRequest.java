@@ -24,4 +24,8 @@ public record UndoRequest(@Nullable Long changeSet, @Nullable Instant at, @Nulla
         @Nullable Boolean preview, @Nullable Long revision, @Nullable UndoResolution conflicts,
         @Nullable Boolean restoreSecrets,
         @Nullable Boolean enableFlags, @Nullable String comment, @Nullable String emergency,
-        @Nullable Map<String, List<Long>> versions) {}
+        @Nullable Map<String, List<Long>> versions) {
+
+    /** The most versions of one request. */
+    public static final int MAX_VERSIONS = 20;
+}

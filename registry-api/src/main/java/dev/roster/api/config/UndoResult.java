@@ -1,6 +1,8 @@
 package dev.roster.api.config;
 
+import dev.roster.api.deletion.Deletion;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param conflicts what the request must resolve
  * @param kept the secrets and disabled flags that stay as they are
  * @param rejections of a preview: the running clients that will reject a document
+ * @param deletions of a preview: those that need a confirmation, with their dependents; null if none does
+ * @param companions of a preview for one version: up to 20 versions of other items that were published with it, or null
  */
 public record UndoResult(long revision, boolean review, @Nullable Long changeSet, List<PreviewedChange> changes,
-        List<UndoNote> conflicts, List<UndoNote> kept, List<ClientRejection> rejections) {
+        List<UndoNote> conflicts, List<UndoNote> kept, List<ClientRejection> rejections,
+        @Nullable List<Deletion> deletions, @Nullable Map<String, Long> companions) {
 
     public UndoResult {
         changes = List.copyOf(changes);

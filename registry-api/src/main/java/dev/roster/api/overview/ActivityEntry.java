@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param effect what the version has changed; null if that is no longer known
  * @param rotated the references of the item that got a new value from their store; only the last rotation of each is known
  * @param decision what was decided about the canary or the change set
+ * @param restarts how many routine restarts of instances it stands for; its change is the last start
  */
 public record ActivityEntry(Instant at, String topic, String namespace, String name, @Nullable String relation,
         @Nullable RecentChange change, @Nullable RolloutEvent canary, @Nullable TemporaryLogLevel logLevel,
         @Nullable ChangeSetSummary changeSet, @Nullable VersionEffect effect, @Nullable List<String> rotated,
-        @Nullable HistoryEntry decision) {}
+        @Nullable HistoryEntry decision, @Nullable Integer restarts) {}

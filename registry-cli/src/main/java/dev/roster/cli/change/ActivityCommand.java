@@ -43,6 +43,12 @@ public final class ActivityCommand extends ApiCommand {
     @Option(names = "--topics", paramLabel = "A,B", description = "Only some of those that the column TOPIC names.")
     private @Nullable String topics;
 
+    @Option(names = "--by", paramLabel = "USER", description = "Only the changes of users whose names contain this.")
+    private @Nullable String by;
+
+    @Option(names = "--property", paramLabel = "NAME", description = "Only changes of properties and flags whose names contain this, in any spelling.")
+    private @Nullable String property;
+
     @Option(names = "--limit", paramLabel = "NUMBER", description = "How many entries. Default: 100.")
     private int limit = 100;
 
@@ -55,7 +61,7 @@ public final class ActivityCommand extends ApiCommand {
     protected Result run(NamespaceApi api) {
         Instant start = api.terminal().time().now().minus(since);
         ApiCall call = api.get("/activity").query("since", start).query("application", application)
-                .query("topics", topics).query("details", true);
+                .query("topics", topics).query("by", by).query("property", property).query("details", true);
         List<ActivityEntry> all = new ArrayList<>();
         String cursor = null;
         do {
@@ -78,8 +84,9 @@ public final class ActivityCommand extends ApiCommand {
         HistoryEntry decision = entry.decision();
         Optional.ofNullable(entry.canary()).ifPresent(one -> row.accept(one.by(), words("canary", one.version(),
                 decision != null && one.status().equals("running")
-                        ? decision.kind() + " at " + decision.percent() + " %"
+                        ? decision.kind()
                         : one.status(),
+                decision == null ? null : "at step " + decision.step() + ", " + decision.percent() + " %",
                 one.cause())));
         if (decision != null && entry.changeSet() != null) {
             row.accept(decision.by(), words("change set", entry.changeSet().id(), decision.kind(), decision.comment()));
@@ -91,7 +98,9 @@ public final class ActivityCommand extends ApiCommand {
                                 one.state() == LogLevelState.ENDED ? null : one.duration())));
         Optional.ofNullable(entry.rotated()).ifPresent(all -> row.accept(null, "rotated " + String.join(", ", all)));
         RecentChange change = entry.change();
-        if (change != null) {
+        if (entry.restarts() != null) {
+            row.accept(null, entry.restarts() + (entry.restarts() == 1 ? " routine restart" : " routine restarts"));
+        } else if (change != null) {
             Optional.ofNullable(change.version())
                     .ifPresent(one -> table.add(entry.at(), entry.topic(), entry.name() + "@" + one.version(),
                             one.publishedBy(),

@@ -116,7 +116,8 @@ final class ConfigPromoteCommand extends ApiCommand {
         }
         Optional<ChangeSet> earlier = findEarlier(api, planned);
         PromotionResult result = earlier.isPresent()
-                ? new PromotionResult(planned.revision(), earlier.get(), planned.drafts(), planned.rejections(), null)
+                ? new PromotionResult(planned.revision(), earlier.get(), planned.drafts(), planned.rejections(), null,
+                        planned.deletions())
                 : promote(planned.revision(), false);
         return Result.of(result, describe(result, earlier.isPresent()));
     }

@@ -32,6 +32,8 @@ record CommandTool(String name, String description, String command, List<Argumen
                     "service show", word("service", "string", "Its name.")),
             tool("activity", "Lists changes of configuration, flags, routing and instances, the newest first.",
                     "activity", option("application", "string", "Only what concerns this application."),
+                    option("by", "string", "Only the changes of this user."),
+                    option("property", "string", "Only changes of this property or flag."),
                     option("since", "string", "How far back, such as 30m or 7d. Default: 24h."), LIMIT),
             tool("config_list", "Lists configuration items.", "config list",
                     option("prefix", "string", "Only names that begin with this.")),

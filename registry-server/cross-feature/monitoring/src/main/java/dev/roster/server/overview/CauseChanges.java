@@ -67,7 +67,7 @@ public final class CauseChanges {
         Instant onset = diagnosis.rate().since();
         return timeline.list(caller,
                 new TimelineQuery(service.namespace(), service.name(),
-                        EnumSet.range(Topic.CONFIGURATION, Topic.DEPLOYMENTS), "", onset.minus(BEFORE),
+                        EnumSet.range(Topic.CONFIGURATION, Topic.DEPLOYMENTS), "", "", onset.minus(BEFORE),
                         TimelineEntry.Position.after(onset), MAX_LISTED));
     }
 }

@@ -47,6 +47,9 @@ public sealed interface Change {
     /** The maintenance of a host began. */
     record OfHost(Instant at, HostMaintenance maintenance) implements Change {}
 
+    /** Instances of a service were stopped gracefully and replaced; {@code last} is the latest start. */
+    record OfRestarts(Instant at, InstanceChange last, int restarts) implements Change {}
+
     /** Similar changes to instances of a service at about the same time; {@code last} is the latest of them. */
     record OfInstances(Instant at, InstanceChange last, int instances) implements Change {}
 }

@@ -5,6 +5,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
@@ -37,13 +38,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +97,7 @@ public final class Timeline {
         }
         ReadView view = store.view();
         ApplicationScope scope = application == null ? null : ApplicationScope.of(view, application, requests);
-        TimelinePage page = new TimelinePage(query, scope);
+        TimelinePage page = new TimelinePage(query, scope, authors(caller));
         Predicate<ItemKey> wanted = item -> page.wants(item) && caller.may(Role.READER, item.place());
         ConfigView config = new ConfigView(view);
         if (scope == null) {
@@ -101,7 +106,7 @@ public final class Timeline {
                     .takeWhile(item -> page.reaches(config.findLast(item).orElseThrow().publishedAt().plus(CLOCK_SKEW)))
                     .forEach(item -> addVersions(config, item, page));
             history.latest(caller, namespace, Integer.MAX_VALUE)
-                    .forEach(service -> addInstances(service.changes(), page));
+                    .forEach(service -> addInstances(service.changes(), query, page));
             if (caller.maySomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)) {
                 hosts.list(caller, namespace).hosts()
                         .forEach(host -> page.add(Topic.INSTANCES, namespace, host.host(), null, "host",
@@ -110,7 +115,7 @@ public final class Timeline {
         } else {
             scope.items().keySet().stream().filter(wanted).forEach(item -> addVersions(config, item, page));
             scope.services().keySet().stream().filter(service -> caller.may(Role.READER, service.place()))
-                    .forEach(service -> addInstances(history.of(caller, service).changes(), page));
+                    .forEach(service -> addInstances(history.of(caller, service).changes(), query, page));
         }
         (scope == null ? Stream.of(namespace) : scope.items().keySet().stream().map(ItemKey::namespace).distinct())
                 .forEach(where -> addGrayReleases(caller, where, wanted, page));
@@ -131,6 +136,23 @@ public final class Timeline {
                     new Change.OfLogLevel(one.at(), one.level())));
         }
         return page.newestFirst();
+    }
+
+    /** Returns who made a change. A version is also the work of those who wrote its change set. */
+    private Function<Change, Stream<String>> authors(Caller caller) {
+        Map<NamespaceName, BiFunction<ItemName, ReleaseEntry, Optional<ChangeSets.Origin>>> origins = new HashMap<>();
+        return change -> switch (change) {
+            case Change.OfItem(_, var item, var version) -> Stream.concat(Stream.of(version.publishedBy()),
+                    origins.computeIfAbsent(item.namespace(), where -> changeSets.origins(caller, where))
+                            .apply(item.name(), version).stream().flatMap(origin -> origin.authors().stream()));
+            case Change.OfGrayRelease one -> Stream.of(one.event().by());
+            case Change.OfCanary one -> Stream.ofNullable(one.canary().by());
+            case Change.OfReview one -> Stream.of(one.decision().by());
+            case Change.OfLogLevel one -> Stream.of(one.level().setBy());
+            case Change.OfHost one -> Stream.of(one.maintenance().by());
+            case Change.OfInstances one -> Stream.ofNullable(one.last().by());
+            case Change.OfRotation _,Change.OfRestarts _,Change.OfChangeSet _ -> Stream.empty();
+        };
     }
 
     /** Returns when a backup was last restored. Changes before that may be missing. */
@@ -211,7 +233,7 @@ public final class Timeline {
     }
 
     /** A registration is a deployment if its version is neither that of the one before nor that of an older instance. */
-    private void addInstances(List<InstanceChange> changes, TimelinePage page) {
+    private void addInstances(List<InstanceChange> changes, TimelineQuery query, TimelinePage page) {
         if (changes.stream().noneMatch(one -> page.reaches(one.at()))) {
             return;
         }
@@ -232,6 +254,12 @@ public final class Timeline {
                 others.addFirst(one);
             }
             previous = version;
+        }
+        if (query.foldsRestarts()) {
+            Restarts restarts = Restarts.in(changes);
+            others.removeIf(restarts::covers);
+            restarts.runs().forEach(run -> page.add(Topic.INSTANCES, run.last().key().service(),
+                    "restarts-" + run.last().revision(), run));
         }
         together(others).forEach(group -> page.add(Topic.INSTANCES, group.last().key().service(),
                 group.last().revision() + "-" + group.last().key().id(), group));

@@ -10,15 +10,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the newest of the changes that a query wants. Not thread-safe. */
 final class TimelinePage {
     private final TimelineQuery query;
     private final @Nullable ApplicationScope scope;
+    private final Function<Change, Stream<String>> authors;
     private final NavigableSet<TimelineEntry> entries = new TreeSet<>(Comparator.comparing(TimelineEntry::position));
 
-    TimelinePage(TimelineQuery query, @Nullable ApplicationScope scope) {
+    TimelinePage(TimelineQuery query, @Nullable ApplicationScope scope, Function<Change, Stream<String>> authors) {
+        this.authors = authors;
         this.query = query;
         this.scope = scope;
     }
@@ -45,7 +49,8 @@ final class TimelinePage {
 
     void add(Topic topic, NamespaceName namespace, String name, ApplicationScope.@Nullable Relation relation, String id,
             Change change) {
-        if ((scope == null || relation != null) && reaches(change.at()) && query.wants(topic, name)) {
+        if ((scope == null || relation != null) && reaches(change.at()) && query.wants(topic, name)
+                && (query.by().isEmpty() || query.wants(authors.apply(change)))) {
             TimelineEntry.Position position = new TimelineEntry.Position(change.at().toEpochMilli(),
                     namespace + "/" + name + '/' + id);
             if (position.compareTo(query.before()) < 0

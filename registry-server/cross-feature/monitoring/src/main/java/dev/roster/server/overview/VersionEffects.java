@@ -14,6 +14,7 @@ import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.store.Store;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,12 @@ public final class VersionEffects {
     private final Cache<List<ReleaseEntry>, VersionEffect> known = Caffeine.newBuilder().maximumSize(1000)
             .executor(Runnable::run).build();
 
+    private final Cache<Search, List<ChangedValue>> found = Caffeine.newBuilder().maximumSize(5000)
+            .executor(Runnable::run).build();
     private final Cache<List<ReleaseEntry>, Boolean> undone = Caffeine.newBuilder().maximumSize(1000)
             .executor(Runnable::run).build();
+
+    private record Search(ItemKey item, ReleaseEntry version, String property) {}
 
     public VersionEffects(Store store) {
         this.store = store;
@@ -62,6 +67,35 @@ public final class VersionEffects {
                             .map(one -> new ChangedValue(one.name(), one.before(), one.after())).toList(),
                     null, null);
         }));
+    }
+
+    /**
+     * Returns the first properties or flags that a version has changed, added or removed, and whose names contain a text in any
+     * spelling. Returns none if the version before is pruned.
+     */
+    public List<ChangedValue> matching(ItemKey item, long version, String property) {
+        ConfigView view = new ConfigView(store.view());
+        return view.history(item, version + 1, 1).versions().stream().filter(one -> one.version() == version)
+                .findFirst().map(one -> found.get(new Search(item, one, relaxed(property)), key -> search(view, key)))
+                .orElse(List.of());
+    }
+
+    private static List<ChangedValue> search(ConfigView view, Search search) {
+        ItemHistory.Past past = new ItemHistory(view, search.item).before(search.version.version());
+        Release after = view.findVersion(search.item, search.version.version()).orElse(null);
+        // Most documents lack the last word of the name, and need not be parsed.
+        String word = Stream.of(search.property.split("[^\\p{L}]+")).reduce("", (_, last) -> last);
+        if (!past.known() || Stream.concat(Stream.ofNullable(past.release()), Stream.ofNullable(after))
+                .noneMatch(one -> relaxed(one.content()).contains(word))) {
+            return List.of();
+        }
+        return ChangedValues.between(past.release(), after).stream()
+                .filter(one -> relaxed(one.name()).contains(search.property)).limit(MAX_VALUES)
+                .map(one -> new ChangedValue(one.name(), one.before(), one.after())).toList();
+    }
+
+    private static String relaxed(String text) {
+        return text.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
     }
 
     /** Returns whether all that a version has changed is as it was before, apart from secrets and their logins. */

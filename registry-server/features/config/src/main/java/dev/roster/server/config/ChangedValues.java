@@ -4,6 +4,7 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.edit.SettingsText;
+import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretText;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,11 +19,11 @@ public final class ChangedValues {
     /** A property with its values; null where it is not set. */
     public record Value(String name, @Nullable String before, @Nullable String after) {}
 
-    /** Returns nothing for documents without properties. */
-    public static List<Value> between(Release before, Release after) {
+    /** Returns nothing for documents without properties. A version is null where the item does not exist. */
+    public static List<Value> between(@Nullable Release before, @Nullable Release after) {
         try {
-            SettingsText old = settings(before);
-            SettingsText now = settings(after);
+            SettingsText old = readOnly(before);
+            SettingsText now = readOnly(after);
             return now.differences(old).stream().map(slot -> {
                 // A value that has just become a secret is not shown in its plain form either.
                 boolean secret = old.hasSecret(slot) || now.hasSecret(slot);
@@ -46,6 +47,12 @@ public final class ChangedValues {
         } catch (PropertyEditException e) {
             return false;
         }
+    }
+
+    private static SettingsText readOnly(@Nullable Release version) {
+        return version == null
+                ? new SettingsText(DocumentFormat.PROPERTIES, "")
+                : SettingsText.ofAny(version.entry().format(), version.content());
     }
 
     private static SettingsText settings(Release version) {

@@ -2,9 +2,11 @@ package dev.roster.server.api.config;
 
 import dev.roster.api.config.ClientRejection;
 import dev.roster.api.config.PreviewedChange;
+import dev.roster.api.deletion.Deletion;
 import dev.roster.internal.CipherMask;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigChecks;
+import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ItemDifference;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
@@ -32,8 +34,10 @@ final class Previews {
     private final ItemClients clients;
     private final ConfigChecks checks;
     private final MissingProperties missing;
+    private final ConfigReleases releases;
 
-    Previews(ItemClients clients, ConfigChecks checks, MissingProperties missing) {
+    Previews(ItemClients clients, ConfigChecks checks, MissingProperties missing, ConfigReleases releases) {
+        this.releases = releases;
         this.clients = clients;
         this.checks = checks;
         this.missing = missing;
@@ -100,8 +104,14 @@ final class Previews {
                                 one.name())));
     }
 
-    /** Released clients know no list of rejections, so an empty one is left out. */
-    static @Nullable List<ClientRejection> orNull(List<ClientRejection> rejections) {
-        return rejections.isEmpty() ? null : rejections;
+    /** Returns those deletions of items that will need a confirmation. The caller must have the right to delete them. */
+    List<Deletion> deletions(Stream<ItemKey> deleted) {
+        return deleted.limit(ChangePlan.MAX_CHANGES).map(releases::deletion).filter(Deletion::needsConfirmation)
+                .toList();
+    }
+
+    /** Released clients know no such list, so an empty one is left out. */
+    static <T> @Nullable List<T> orNull(List<T> list) {
+        return list.isEmpty() ? null : list;
     }
 }

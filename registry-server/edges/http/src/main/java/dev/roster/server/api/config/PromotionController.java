@@ -82,8 +82,9 @@ final class PromotionController {
             @RequestBody PromotionRequest request) {
         AuditContext.addToTarget("from", request.from());
         boolean isPreview = Boolean.TRUE.equals(request.preview());
-        if (isPreview) {
-            AuditContext.rename("config.preview-promotion");
+        boolean onlyFiles = request.branch() == null && Boolean.TRUE.equals(request.files());
+        if (isPreview || onlyFiles) {
+            AuditContext.preview("config.preview-promotion");
         }
         Route route = route(request.from(), namespace, request.application(),
                 names("fromProfiles", request.fromProfiles()),
@@ -98,8 +99,10 @@ final class PromotionController {
         Promoted promoted;
         if (isPreview) {
             promoted = promotions.preview(caller, route, selection);
-        } else if (request.branch() != null || Boolean.TRUE.equals(request.files())) {
-            AuditContext.rename(request.branch() == null ? "config.preview-promotion" : "config.push-branch");
+        } else if (onlyFiles) {
+            promoted = promotions.propose(caller, route, selection, null, about.title());
+        } else if (request.branch() != null) {
+            AuditContext.rename("config.push-branch");
             AuditContext.addToTarget("branch", request.branch());
             promoted = promotions.propose(caller, route, selection, request.branch(), about.title());
         } else {
@@ -109,7 +112,10 @@ final class PromotionController {
                 .body(PromotionRecords.result(promoted, previews.rejections(caller, promoted.drafts().stream()
                         .flatMap(draft -> Stream.ofNullable(draft.after())
                                 .map(after -> new MissingProperties.Document(new ItemKey(route.to(), draft.item()),
-                                        draft.format(), after))))));
+                                        draft.format(), after)))),
+                        previews.deletions(
+                                promoted.drafts().stream().filter(draft -> isPreview && draft.after() == null)
+                                        .map(draft -> new ItemKey(route.to(), draft.item())))));
     }
 
     @GetMapping("/configs/{item}/environment-specific")

@@ -10,6 +10,7 @@ import dev.roster.api.config.PromotionObstacle;
 import dev.roster.api.config.PromotionResult;
 import dev.roster.api.config.PropertyMark;
 import dev.roster.api.config.PropertyOrigin;
+import dev.roster.api.deletion.Deletion;
 import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.api.wire.GitRecords;
 import dev.roster.server.config.ItemName;
@@ -35,11 +36,11 @@ final class PromotionRecords {
                 found.complete());
     }
 
-    static PromotionResult result(Promoted promoted, List<ClientRejection> rejections) {
+    static PromotionResult result(Promoted promoted, List<ClientRejection> rejections, List<Deletion> deletions) {
         ChangeSet set = promoted.changeSet();
         return new PromotionResult(promoted.revision(), set == null ? null : ChangeSetRecords.set(set),
                 promoted.drafts().stream().map(PromotionRecords::draft).toList(), Previews.orNull(rejections),
-                promoted.git() == null ? null : GitRecords.proposal(promoted.git()));
+                promoted.git() == null ? null : GitRecords.proposal(promoted.git()), Previews.orNull(deletions));
     }
 
     private static PromotableProperty property(Differences.Property property) {

@@ -6,6 +6,7 @@ import dev.roster.api.config.UndoRequest;
 import dev.roster.api.config.UndoResolution;
 import dev.roster.api.config.UndoResult;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemDifference;
 import dev.roster.server.config.ItemUndo;
 import dev.roster.server.config.undo.UndoOptions;
 import dev.roster.server.config.undo.Undone;
@@ -23,6 +24,7 @@ import dev.roster.server.web.RevisionHeader;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -59,14 +61,28 @@ final class UndoController {
                 request.comment(),
                 request.emergency());
         if (options.preview()) {
-            AuditContext.rename("config.preview-undo");
+            AuditContext.preview("config.preview-undo");
         }
         Undone undone = undo(caller, namespace, request, options);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(undone.revision()))
                 .body(new UndoResult(undone.revision(), undone.review(), undone.changeSet(),
                         Previews.changes(undone.changes()),
                         notes(undone.conflicts()), notes(undone.kept()),
-                        options.preview() ? previews.rejections(caller, undone.changes()) : List.of()));
+                        options.preview() ? previews.rejections(caller, undone.changes()) : List.of(),
+                        Previews.orNull(previews.deletions(undone.changes().stream()
+                                .filter(one -> options.preview() && one.after() == null).map(ItemDifference::item))),
+                        options.preview() ? companions(caller, namespace, request.versions()) : null));
+    }
+
+    private @Nullable Map<String, Long> companions(Caller caller, String namespace,
+            @Nullable Map<String, List<Long>> versions) {
+        if (versions == null || versions.values().stream().mapToInt(List::size).sum() != 1) {
+            return null;
+        }
+        Map.Entry<String, List<Long>> only = versions.entrySet().iterator().next();
+        Map<String, Long> others = undos.companions(caller, ConfigController.key(namespace, only.getKey()),
+                only.getValue().getFirst());
+        return others.isEmpty() ? null : others;
     }
 
     private Undone undo(Caller caller, String namespace, UndoRequest request, UndoOptions options) {

@@ -42,6 +42,9 @@ final class ActivityController {
 
     /** Entries without details are for the marks of a chart. */
     private static final int MAX_PLAIN_LIMIT = 1000;
+    /** Limit (Configuration): Changes that one page of the activity searches for a property. */
+    private static final int MAX_SEARCHED = 500;
+    private static final int MAX_FILTER = 256;
 
     private final Timeline timeline;
     private final ActivityRecords records;
@@ -64,22 +67,33 @@ final class ActivityController {
     ResponseEntity<Activity> list(Caller caller, @PathVariable String namespace,
             @RequestParam(required = false) @Nullable String application,
             @RequestParam(defaultValue = "") String topics,
-            @RequestParam(defaultValue = "") String contains, @RequestParam(required = false) @Nullable String since,
+            @RequestParam(defaultValue = "") String contains, @RequestParam(defaultValue = "") String by,
+            @RequestParam(defaultValue = "") String property, @RequestParam(required = false) @Nullable String since,
             @RequestParam(required = false) @Nullable String until,
             @RequestParam(defaultValue = "true") boolean details,
             @RequestParam(defaultValue = "20") int limit, @RequestParam(required = false) @Nullable String before,
             ReadOptions options) {
         InvalidArgumentException.checkRange("limit", limit, 1, details ? MAX_LIMIT : MAX_PLAIN_LIMIT);
+        InvalidArgumentException.checkRange("property", property.length(), 0, MAX_FILTER);
+        Set<TimelineEntry.Topic> wanted = topics(topics);
+        if (!property.isEmpty()) {
+            wanted.retainAll(EnumSet.range(TimelineEntry.Topic.CONFIGURATION, TimelineEntry.Topic.ROUTING));
+        }
+        int read = property.isEmpty() ? limit : MAX_SEARCHED;
         TimelineQuery query = new TimelineQuery(new NamespaceName(namespace),
                 application == null ? null : applicationName(application),
-                topics(topics), contains.toLowerCase(Locale.ROOT), since == null ? Instant.MIN : time("since", since),
-                position(before, until), limit + 1);
+                wanted, contains.toLowerCase(Locale.ROOT), by.toLowerCase(Locale.ROOT),
+                since == null ? Instant.MIN : time("since", since), position(before, until), read + 1);
         long revision = fence.await(options.linearizable(), options.minRevision());
-        List<TimelineEntry> found = timeline.list(caller, query);
-        TimelineEntry.Position last = found.size() > limit ? found.get(limit - 1).position() : null;
+        List<TimelineEntry> all = timeline.list(caller, query);
+        ActivityRecords.Writer writer = records.writer(caller, details, property);
+        List<TimelineEntry> found = all.stream().limit(read).filter(writer::wants).limit(limit + 1L).toList();
+        TimelineEntry.Position last = found.size() > limit
+                ? found.get(limit - 1).position()
+                : all.size() > read ? all.get(read - 1).position() : null;
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision))
                 .body(new Activity(revision, instances.since(),
-                        found.stream().limit(limit).map(records.writer(caller, details)::entry).toList(),
+                        found.stream().limit(limit).map(writer::entry).toList(),
                         last == null ? null : new Cursor(last.millis(), last.id()).encode(),
                         timeline.restoredAt().orElse(null)));
     }
@@ -130,6 +144,6 @@ final class ActivityController {
                                         () -> new InvalidArgumentException("topics", name,
                                                 "some of " + all.toString().toLowerCase(Locale.ROOT)
                                                         + ", with commas")))
-                        .collect(Collectors.toSet());
+                        .collect(Collectors.toCollection(() -> EnumSet.noneOf(TimelineEntry.Topic.class)));
     }
 }

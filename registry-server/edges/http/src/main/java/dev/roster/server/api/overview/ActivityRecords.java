@@ -8,6 +8,7 @@ import dev.roster.api.overview.RolloutEvent;
 import dev.roster.api.overview.VersionEffect;
 import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
@@ -54,19 +55,32 @@ final class ActivityRecords {
 
     /** @param detailed whether versions come with their effects and change sets */
     Writer writer(Caller caller, boolean detailed) {
-        return new Writer(caller, detailed);
+        return writer(caller, detailed, "");
+    }
+
+    /** @param property the text that was searched for in the names of changed properties; empty for none */
+    Writer writer(Caller caller, boolean detailed, String property) {
+        return new Writer(caller, detailed, property);
     }
 
     /** For one response. */
     final class Writer {
         private final Caller caller;
         private final boolean detailed;
+        private final String property;
         private final Map<NamespaceName, BiFunction<ItemName, ReleaseEntry, Optional<ChangeSets.Origin>>> origins = new HashMap<>();
         private long room = MAX_CHARACTERS;
 
-        private Writer(Caller caller, boolean detailed) {
+        private Writer(Caller caller, boolean detailed, String property) {
             this.caller = caller;
             this.detailed = detailed;
+            this.property = property;
+        }
+
+        /** Returns whether an entry has changed the property that is searched for, if any is. */
+        boolean wants(TimelineEntry entry) {
+            return property.isEmpty() || published(entry.change())
+                    .filter(one -> !effects.matching(one.item(), one.version(), property).isEmpty()).isPresent();
         }
 
         RequestFailure failure(Incident incident) {
@@ -118,16 +132,32 @@ final class ActivityRecords {
                     canary, level,
                     set == null ? null : ChangeSetRecords.summary(set),
                     detailed ? effect(change) : null, rotated,
-                    decision == null ? null : ChangeSetRecords.entry(decision));
+                    decision == null ? null : ChangeSetRecords.entry(decision),
+                    change instanceof Change.OfRestarts one ? (Integer) one.restarts() : null);
+        }
+
+        private record Version(ItemKey item, long version) {}
+
+        private static Optional<Version> published(Change change) {
+            return switch (change) {
+                case Change.OfItem one -> Optional.of(new Version(one.item(), one.version().version()));
+                case Change.OfGrayRelease one when one.event().kind() == GrayRelease.GrayEvent.Kind.STARTED ->
+                    Optional.of(new Version(one.release().item(), one.release().version()));
+                default -> Optional.empty();
+            };
+        }
+
+        /** In a search, the values are those that were found. */
+        private Optional<VersionEffect> effect(Version one) {
+            return effects.of(one.item(), one.version()).map(all -> property.isEmpty()
+                    ? all
+                    : new VersionEffect(all.previousVersion(), all.count(),
+                            effects.matching(one.item(), one.version(), property), all.flagsBefore(),
+                            all.flagsAfter()));
         }
 
         private @Nullable VersionEffect effect(Change change) {
-            VersionEffect effect = switch (change) {
-                case Change.OfItem one -> effects.of(one.item(), one.version().version()).orElse(null);
-                case Change.OfGrayRelease one when one.event().kind() == GrayRelease.GrayEvent.Kind.STARTED ->
-                    effects.of(one.release().item(), one.release().version()).orElse(null);
-                default -> null;
-            };
+            VersionEffect effect = published(change).flatMap(this::effect).orElse(null);
             if (effect == null) {
                 return null;
             }

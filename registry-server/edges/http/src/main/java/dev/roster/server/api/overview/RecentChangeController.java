@@ -68,6 +68,8 @@ final class RecentChangeController {
                     set.about().title(), set.key().id(), null, null, ChangeSetRecords.summary(set), null, null);
             case Change.OfCanary _,Change.OfLogLevel _,Change.OfRotation _,Change.OfReview _ ->
                 throw new IllegalArgumentException("only in the activity: " + change);
+            case Change.OfRestarts(var at, var last, var restarts) ->
+                record(new Change.OfInstances(at, last, restarts));
             case Change.OfHost(var at, var maintenance) -> new RecentChange(at, Kind.MAINTENANCE,
                     maintenance.host(), 0, null, null, null, RegistryRecords.maintenance(maintenance), null);
             case Change.OfInstances(var at, var last, var instances) -> new RecentChange(at, Kind.INSTANCES,

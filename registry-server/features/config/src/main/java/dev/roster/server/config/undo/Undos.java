@@ -1,5 +1,6 @@
 package dev.roster.server.config.undo;
 
+import dev.roster.api.config.UndoRequest;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
@@ -9,6 +10,7 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergency;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemDifference;
+import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ItemUndo;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -49,7 +52,6 @@ import org.jspecify.annotations.Nullable;
 public final class Undos {
 
     private static final int MAX_NAMED = 3;
-    private static final int MAX_VERSIONS = 20;
 
     private final Store store;
     private final ConfigReleases releases;
@@ -91,7 +93,7 @@ public final class Undos {
             throw new InvalidArgumentException("versions", null, "a list of version numbers for each item");
         }
         int count = versions.values().stream().mapToInt(List::size).sum();
-        InvalidArgumentException.checkRange("versions", count, 1, MAX_VERSIONS);
+        InvalidArgumentException.checkRange("versions", count, 1, UndoRequest.MAX_VERSIONS);
         Map.Entry<String, List<Long>> first = versions.entrySet().iterator().next();
         String title = count > 1
                 ? "Undo " + count + " changes"
@@ -109,6 +111,20 @@ public final class Undos {
                     }
                     plan.revert(item, numbers.stream().distinct().sorted(Comparator.reverseOrder()).toList());
                 }));
+    }
+
+    /** Returns the versions of other items that one transaction has published with a version, such as an import or a commit. */
+    public SortedMap<String, Long> companions(Caller caller, ItemKey item, long version) {
+        ConfigView view = new ConfigView(store.view());
+        SortedMap<String, Long> found = new TreeMap<>();
+        new ItemHistory(view, item).publicationOf(version).ifPresent(own -> view.lastChanged(item.namespace())
+                .takeWhile(other -> view.findLast(other).orElseThrow().revision() >= own.revision())
+                .filter(other -> !other.equals(item) && caller.may(Role.READER, other.place()))
+                .flatMap(other -> view.history(other, Long.MAX_VALUE, Integer.MAX_VALUE).versions().stream()
+                        .filter(one -> one.revision() == own.revision()).map(one -> Map.entry(other, one)))
+                .limit(UndoRequest.MAX_VERSIONS)
+                .forEach(one -> found.put(one.getKey().name().value(), one.getValue().version())));
+        return found;
     }
 
     /**
