@@ -19,6 +19,7 @@ import dev.roster.console.flags.FlagSentences;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Address;
 import dev.roster.console.session.Rights;
+import dev.roster.internal.CipherMask;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -61,10 +62,13 @@ public class ActivityRows {
         RolloutEvent canary = entry.canary();
         HistoryEntry decision = entry.decision();
         if (canary != null) {
-            String what = decision != null && canary.status().equals("running")
-                    ? text("activity.canary." + decision.kind(), canary.version(),
-                            Objects.requireNonNull(decision.step()), Objects.requireNonNull(decision.percent()))
-                    : text("activity.canary." + canary.status(), canary.version());
+            String what = text("activity.canary." + (decision != null && canary.status().equals("running")
+                    ? decision.kind()
+                    : canary.status()), canary.version());
+            what = decision == null
+                    ? what
+                    : text("activity.canary.at", what, Objects.requireNonNull(decision.step()),
+                            Objects.requireNonNull(decision.percent()));
             return plain(entry, Address.of(ns, "services", name, "routing"), what, canary.cause(), canary.by());
         }
         ChangeSetSummary set = entry.changeSet();
@@ -113,6 +117,9 @@ public class ActivityRows {
         Address service = Address.of(entry.namespace(), "services", entry.name());
         if (entry.topic().equals("deployments")) {
             return plain(entry, service, text("activity.deployed", String.valueOf(last.version())), null, null);
+        }
+        if (entry.restarts() != null) {
+            return plain(entry, service, text("activity.restarts", count), null, null);
         }
         String other = last.cause() == InstanceChange.Cause.UNHEALTHY ? last.check() : last.version();
         return plain(entry, service, text("lately.instances."
@@ -185,8 +192,9 @@ public class ActivityRows {
     }
 
     private Line line(String prefix, String name, @Nullable String before, @Nullable String after) {
-        if (before != null && before.equals(after)) {
-            // Such as a secret, which is masked on both sides.
+        if (Stream.of(before, after).anyMatch(value -> value != null && value.contains(CipherMask.MASK))) {
+            prefix = "activity.secret.";
+        } else if (before != null && before.equals(after)) {
             return new Line(name, text("activity.other"));
         }
         String kind = after == null ? "removed" : "changed";

@@ -3,6 +3,7 @@ package dev.roster.console.activity;
 import dev.roster.api.config.UndoRequest;
 import dev.roster.api.config.UndoResolution;
 import dev.roster.console.layout.Address;
+import dev.roster.console.layout.Forms;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +42,17 @@ record UndoForm(@Nullable Long changeSet, @Nullable String item, @Nullable Long 
                 .with("enableFlags", enableFlags);
     }
 
+    /** Returns where to go on if the way back is not known, as from a shared link. */
+    Address home(String namespace) {
+        return from == null || from.isEmpty() ? Address.of(namespace, "activity") : Address.of(namespace, "apps", from);
+    }
+
     /** The preview shows the conflicts, so what it does not overwrite is kept. */
     UndoRequest request(@Nullable Instant time, boolean preview, @Nullable String emergency) {
-        return new UndoRequest(changeSet, time, isByTime() ? from : null, preview, preview ? null : revision,
+        return new UndoRequest(changeSet, time, isByTime() ? Forms.textOrNull(from) : null, preview,
+                preview ? null : revision,
                 Objects.requireNonNullElse(conflicts, UndoResolution.KEEP), restoreSecrets, enableFlags,
-                preview || reason == null || reason.isBlank() ? null : reason.strip(), emergency,
+                preview ? null : Forms.textOrNull(reason), emergency,
                 changeSet == null && item != null ? versions() : null);
     }
 

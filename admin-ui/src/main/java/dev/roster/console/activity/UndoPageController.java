@@ -1,12 +1,9 @@
 package dev.roster.console.activity;
 
-import dev.roster.api.config.ConfigVersion;
-import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.PreviewedChange;
+import dev.roster.api.config.UndoRequest;
 import dev.roster.api.config.UndoResult;
-import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.Overview;
-import dev.roster.api.overview.RecentChange;
 import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
@@ -15,15 +12,17 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.session.Rights;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -41,7 +40,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class UndoPageController {
     private static final int MAX_DIFFERENCES = 20;
     private static final int MAX_RELEASES = 200;
-    private static final int MAX_NEARBY = 1000;
 
     private final ActivityRows rows;
     private final Moments moments;
@@ -55,12 +53,15 @@ class UndoPageController {
     record ItemView(String title, boolean deleted, List<ActivityRow.Line> flags, @Nullable DiffView diff) {}
 
     @GetMapping
-    String preview(@PathVariable String ns, @ModelAttribute("form") UndoForm form, Rights rights, Api api, Model model,
+    String preview(@PathVariable String ns, @ModelAttribute("form") UndoForm form, WayBack back, Rights rights, Api api,
+            Model model,
             HttpServletResponse response) {
-        model.addAttribute("here", form.address(ns)).addAttribute("back", back(ns, form)).addAttribute("byTime",
-                form.isByTime());
+        model.addAttribute("here", form.address(ns).with("returnTo", back.page()))
+                .addAttribute("byTime", form.isByTime())
+                .addAttribute("back", Objects.requireNonNullElse(back.page(), form.home(ns).toString()));
         model.addAttribute("subject",
-                rows.title(Objects.requireNonNullElse(form.item(), Objects.requireNonNullElse(form.from(), ns))));
+                rows.title(
+                        Objects.requireNonNullElse(form.item(), Objects.toString(Forms.textOrNull(form.from()), ns))));
         if (form.isByTime() && moments.parse(form.at()).isEmpty()) {
             return "console/activity/undo";
         }
@@ -71,15 +72,8 @@ class UndoPageController {
                         ? attempt(api, ns, form, true, "Preview", refusals)
                         : Optional.empty();
         model.addAttribute("regular", regular.orElse(null)).addAttribute("urgent", urgent.isPresent());
-        urgent.or(() -> regular).ifPresentOrElse(
-                result -> model.addAttribute("result", result).addAttribute("items", views(result))
-                        .addAttribute("impact", impact(api, ns, result))
-                        .addAttribute("aborted", aborted(api, ns, result)),
-                () -> show(refusals.getLast(), model, response));
-        if (form.item() != null && form.changeSet() == null && form.also() == null
-                && model.containsAttribute("result")) {
-            addCompanions(api, ns, form, model);
-        }
+        urgent.or(() -> regular).ifPresentOrElse(result -> describe(api, ns, result, model),
+                () -> Forms.showRefusal(refusals.getLast(), model, response));
         if (regular.isPresent() && !refusals.isEmpty()) {
             model.addAttribute("notUrgent", refusals.getLast().problem().detail());
         }
@@ -88,7 +82,9 @@ class UndoPageController {
 
     @PostMapping
     String undo(@PathVariable String ns, @ModelAttribute("form") UndoForm form,
-            @RequestParam(defaultValue = "false") boolean now, Rights rights,
+            @RequestParam(defaultValue = "false") boolean now, @RequestParam(defaultValue = "0") int failing,
+            WayBack back,
+            Rights rights,
             Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
         List<RefusedException> refusals = new ArrayList<>();
         String emergency = now ? Objects.toString(form.reason(), "").strip() : null;
@@ -97,20 +93,20 @@ class UndoPageController {
                 .filter(one -> !one.review() && !new Impact(one.rejections(), List.of(), true).allows(form.accept()))
                 .isPresent()) {
             response.setStatus(HttpServletResponse.SC_CONFLICT);
-            return preview(ns, form, rights, api, model.addAttribute("unconfirmed", true), response);
+            return preview(ns, form, back, rights, api, model.addAttribute("unconfirmed", true), response);
         }
         UndoResult result = previewed.flatMap(_ -> attempt(api, ns, form, false, emergency, refusals)).orElse(null);
         if (result == null) {
-            show(refusals.getLast(), model, response);
-            return preview(ns, form, rights, api, model, response);
+            Forms.showRefusal(refusals.getLast(), model, response);
+            return preview(ns, form, back, rights, api, model, response);
         }
         if (result.changeSet() != null) {
             Flash.done(redirect, "revert.in-review");
             return "redirect:" + Address.of(ns, "changes", result.changeSet().toString());
         }
         String done = now ? "revert.done.urgent" : "revert.done";
-        Flash.done(redirect, result.changes().isEmpty() ? "revert.nothing" : done);
-        return "redirect:" + back(ns, form);
+        Flash.done(redirect, result.changes().isEmpty() ? "revert.nothing" : done, failing);
+        return back.or(form.home(ns).toString());
     }
 
     private Optional<UndoResult> attempt(Api api, String ns, UndoForm form, boolean preview, @Nullable String emergency,
@@ -127,50 +123,27 @@ class UndoPageController {
         }
     }
 
-    /** The preview has the rejections also for a user who is on call, and may not check documents. */
-    private static Impact impact(Api api, String ns, UndoResult result) {
-        Impact checked = Impact.of(api, ns, result.changes().stream().filter(one -> !one.deleted())
-                .map(one -> new Impact.Document(one.name(), null, () -> Optional.ofNullable(one.after()))).toList());
-        return new Impact(result.rejections(), checked.restarts(), checked.complete());
-    }
-
-    /** An undo acts at once, and so ends what the default plan is rolling out for the same items. */
-    private static List<GrayRelease> aborted(Api api, String ns, UndoResult result) {
-        return api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", MAX_RELEASES), Overview.class)
-                .grayReleases().stream()
+    private void describe(Api api, String ns, UndoResult result, Model model) {
+        Overview overview = api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", MAX_RELEASES),
+                Overview.class);
+        model.addAttribute("result", result).addAttribute("items", views(result))
+                .addAttribute("failing", overview.counts().failingServices());
+        model.addAttribute("impact", Impact.of(api, ns, result.rejections(), result.changes().stream()
+                .filter(one -> !one.deleted()).map(one -> new Impact.Document(one.name(), null, one.after()))
+                .toList()));
+        // An undo acts at once, and so ends what the default plan is rolling out for the same items.
+        model.addAttribute("aborted", overview.grayReleases().stream()
                 .filter(release -> result.changes().stream().anyMatch(change -> change.name().equals(release.name())))
-                .toList();
-    }
-
-    /** Names the other versions of the same transaction, such as a restore, an import or a Git commit. */
-    private void addCompanions(Api api, String ns, UndoForm form, Model model) {
-        api.all(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions", ns, String.valueOf(form.item())),
-                ConfigVersion.class)
-                .filter(one -> Objects.equals(one.version(), form.version())).findFirst().ifPresent(own -> {
-                    List<RecentChange> others = api
-                            .ask(ApiCall.get(ActivityRows.PATH, ns).query("topics", "configuration,flags,routing")
-                                    .query("details", false)
-                                    .query("since", own.publishedAt().minusSeconds(5))
-                                    .query("until", own.publishedAt().plusSeconds(5)).query("limit", MAX_NEARBY),
-                                    Activity.class)
-                            .entries().stream().flatMap(entry -> Stream.ofNullable(entry.change()))
-                            .filter(one -> one.version() != null
-                                    && one.version().revision() == own.revision() && !one.name().equals(form.item()))
-                            .toList();
-                    if (!others.isEmpty()) {
-                        model.addAttribute("companions", others.stream().limit(MAX_DIFFERENCES)
-                                .map(one -> rows.title(one.name())).collect(Collectors.joining(", ")));
-                        model.addAttribute("withCompanions", others.size() >= MAX_DIFFERENCES
-                                ? null
-                                : form.address(ns).with("also", others.stream()
-                                        .map(one -> one.name() + ':' + one.number()).collect(Collectors.joining(","))));
-                    }
-                });
-    }
-
-    private static void show(RefusedException refusal, Model model, HttpServletResponse response) {
-        response.setStatus(refusal.status());
-        model.addAttribute("refusal", refusal.problem());
+                .toList());
+        Map<String, Long> others = result.companions();
+        if (others != null) {
+            model.addAttribute("companions",
+                    others.keySet().stream().map(rows::title).collect(Collectors.joining(", ")));
+            model.addAttribute("also", others.size() >= UndoRequest.MAX_VERSIONS
+                    ? null
+                    : others.entrySet().stream().map(one -> one.getKey() + ':' + one.getValue())
+                            .collect(Collectors.joining(",")));
+        }
     }
 
     private List<ItemView> views(UndoResult result) {
@@ -186,12 +159,5 @@ class UndoPageController {
                     : null));
         }
         return views;
-    }
-
-    private static Address back(String ns, UndoForm form) {
-        String application = form.from();
-        return application == null || application.isEmpty()
-                ? Address.of(ns, "activity")
-                : Address.of(ns, "apps", application);
     }
 }

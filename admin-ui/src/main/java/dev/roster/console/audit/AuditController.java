@@ -6,7 +6,7 @@ import dev.roster.api.security.AuditVerification;
 import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
-import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.CursorPage;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.session.ConsoleSession;
@@ -20,6 +20,7 @@ import java.time.format.FormatStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -56,43 +57,38 @@ class AuditController {
     record Day(String date, List<AuditRow> rows) {}
 
     @GetMapping
-    String timeline(AuditFilter filter, @RequestParam(required = false) @Nullable String cursor, Rights rights, Api api,
-            ConsoleSession session, Locale locale, Model model, RedirectAttributes redirect) {
+    String timeline(@RequestParam Map<String, String> sent, Rights rights, Api api,
+            ConsoleSession session, Locale locale, Model model) {
         rights.requireEverywhere(Permission.ADMINISTER);
-        List<AuditRecord> entries = new ArrayList<>();
-        ApiCall call = filter.call(moments);
-        String next = cursor;
-        int requests = 0;
-        try {
-            do {
-                Page<AuditRecord> page = api.list(call.query("limit", ROWS - entries.size()).query("cursor", next),
-                        AuditRecord.class);
-                entries.addAll(page.items());
-                next = page.nextCursor();
-            } while (next != null && entries.size() < ROWS && ++requests < MAX_REQUESTS);
-        } catch (RefusedException e) {
-            if (cursor == null || !e.is("revision-compacted")) {
-                throw e;
-            }
-            Flash.problem(redirect, "list.restarted");
-            return "redirect:" + Destination.checked("/console/audit" + filter.query());
-        }
-        model.addAttribute("filter", filter).addAttribute("query", filter.query())
-                .addAttribute("facets", filter.facets()).addAttribute("days", days(entries, filter, locale))
-                .addAttribute("first", cursor == null).addAttribute("found", entries.size())
-                .addAttribute("older", next == null ? null : filter.with("cursor", next))
-                .addAttribute("unfinished", next != null && entries.size() < ROWS)
+        AuditFilter filter = AuditFilter.of(sent);
+        CursorPage<AuditRecord> page = CursorPage.read(sent.get("cursor"), at -> search(api, filter.call(moments), at));
+        model.addAttribute("here", filter.here()).addAttribute("page", page)
+                .addAttribute("days", days(page.items(), locale))
+                .addAttribute("unfinished", page.next() != null && page.items().size() < ROWS)
                 .addAttribute("verified", verified(api, session));
         return "console/audit/timeline";
     }
 
+    private static Page<AuditRecord> search(Api api, ApiCall call, @Nullable String cursor) {
+        List<AuditRecord> entries = new ArrayList<>();
+        Page<AuditRecord> page;
+        int requests = 0;
+        do {
+            page = api.list(call.query("limit", ROWS - entries.size()).query("cursor", cursor), AuditRecord.class);
+            entries.addAll(page.items());
+            cursor = page.nextCursor();
+        } while (cursor != null && entries.size() < ROWS && ++requests < MAX_REQUESTS);
+        return new Page<>(page.revision(), entries, cursor);
+    }
+
     @PostMapping("/verification")
-    String verifyAgain(AuditFilter filter, Api api, ConsoleSession session, RedirectAttributes redirect) {
+    String verifyAgain(@RequestParam Map<String, String> sent, Api api, ConsoleSession session,
+            RedirectAttributes redirect) {
         AuditVerification result = verify(api, session).result();
         if (result.intact()) {
             Flash.done(redirect, "audit.verified", result.last(), result.head());
         }
-        return "redirect:" + Destination.checked("/console/audit" + filter.query());
+        return "redirect:" + Destination.checked(AuditFilter.of(sent).here().toString());
     }
 
     private Verified verified(Api api, ConsoleSession session) {
@@ -107,7 +103,7 @@ class AuditController {
         return verified;
     }
 
-    private List<Day> days(List<AuditRecord> entries, AuditFilter filter, Locale locale) {
+    private List<Day> days(List<AuditRecord> entries, Locale locale) {
         ZoneId zone = moments.zone();
         DateTimeFormatter dates = DateTimeFormatter.ofLocalizedDate(FormatStyle.FULL).withLocale(locale).withZone(zone);
         List<Day> days = new ArrayList<>();
@@ -116,7 +112,7 @@ class AuditController {
             if (days.isEmpty() || !days.getLast().date().equals(date)) {
                 days.add(new Day(date, new ArrayList<>()));
             }
-            days.getLast().rows().add(AuditRow.of(entry, filter, zone));
+            days.getLast().rows().add(AuditRow.of(entry, zone));
         }
         return days;
     }

@@ -22,14 +22,13 @@ import org.jspecify.annotations.Nullable;
  * An entry as the timeline shows it.
  *
  * @param time of the day, in the user's zone
- * @param ofCaller query that narrows the list to its caller
  * @param subject what it was done to, in a few names
  * @param path of the page of that thing, null if there is none
  * @param changes the first of them, in brief
  * @param reason what the caller gave as one
  * @param details all else that the entry has, a line each, by the names of the API
  */
-record AuditRow(AuditRecord entry, String time, String ofCaller, String subject, @Nullable String path,
+record AuditRow(AuditRecord entry, String time, String subject, @Nullable String path,
         List<AuditRecordChange> changes, int moreChanges, @Nullable String reason, boolean refused, String details) {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
@@ -47,9 +46,9 @@ record AuditRow(AuditRecord entry, String time, String ofCaller, String subject,
             "key", "end", "prefix", "lease", "user", "account", "group",
             "application", "holder", "member", "id", "version", "description");
 
-    static AuditRow of(AuditRecord entry, AuditFilter filter, ZoneId zone) {
+    static AuditRow of(AuditRecord entry, ZoneId zone) {
         List<AuditRecordChange> changes = changes(entry);
-        return new AuditRow(entry, TIME.format(entry.at().atZone(zone)), filter.with("user", entry.caller()),
+        return new AuditRow(entry, TIME.format(entry.at().atZone(zone)),
                 subject(entry),
                 path(entry), changes.stream().limit(SHOWN_CHANGES).map(AuditRow::brief).toList(),
                 Math.max(0, changes.size() - SHOWN_CHANGES), reason(entry),

@@ -20,6 +20,7 @@ final class AuditStep {
         Map<String, String> target = entry.target();
         return switch (entry.action()) {
             case "config.change-set-action" -> target.containsKey("step") ? target.get("step") : byStatus(entry);
+            case "instance.change" -> "removed".equals(target.get("after")) ? "removed" : "";
             case "token.issue" -> isSignIn(entry) ? "session" : "";
             // Only the server gives a reason, when it ends a console session.
             case "token.revoke", "console-session.end" -> target.getOrDefault("reason", "");

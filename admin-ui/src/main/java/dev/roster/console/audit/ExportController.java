@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 
 /** All entries that a filter finds, as a workbook that is written while they are read. */
 @Controller
@@ -52,9 +54,10 @@ class ExportController {
     private record Column(String name, Function<AuditRecord, @Nullable Object> value) {}
 
     @GetMapping("/console/audit/export")
-    void export(AuditFilter filter, Rights rights, Api api, HttpServletResponse response) throws IOException {
+    void export(@RequestParam Map<String, String> sent, Rights rights, Api api, HttpServletResponse response)
+            throws IOException {
         rights.requireEverywhere(Permission.ADMINISTER);
-        ApiCall call = filter.call(moments).query("limit", READ_AT_ONCE);
+        ApiCall call = AuditFilter.of(sent).call(moments).query("limit", READ_AT_ONCE);
         String name = "roster-audit-" + LocalDate.ofInstant(moments.now(), moments.zone()) + ".xlsx";
         Download.send(response, name, TextSheet.MEDIA_TYPE, out -> {
             Page<AuditRecord> page = api.list(call, AuditRecord.class);

@@ -30,9 +30,6 @@ import org.springframework.http.HttpStatus;
 
 /** The configuration of one namespace as one user may read it. Secrets are masked in every answer. */
 record Catalog(Api api, String namespace) {
-    /** What stands in place of a secret. */
-    static final String MASK = "{cipher}***";
-
     /** The largest page that the API gives. */
     static final int MAX_LISTED = 1000;
 

@@ -116,8 +116,10 @@ class ComparisonController {
                 return "redirect:" + Address.of(set.namespace(), "changes", Long.toString(set.id()));
             }
             model.addAttribute("sides", sides).addAttribute("form", form).addAttribute("revision", revision);
-            model.addAttribute("all", all);
-            model.addAttribute("impact", impact(to, result, api));
+            model.addAttribute("all", all).addAttribute("deletions", result.deletions());
+            model.addAttribute("impact", Impact.of(api, to, result.rejections(), result.drafts().stream()
+                    .filter(draft -> draft.before() != null && draft.after() != null)
+                    .map(draft -> new Impact.Document(draft.item(), null, draft.after())).toList()));
             model.addAttribute("drafts", result.drafts().stream().map(DraftView::of).toList());
             model.addAttribute("rules",
                     api.ask(ApiCall.get("/namespaces/{namespace}/publish-rules", to), PublishRules.class));
@@ -130,16 +132,6 @@ class ComparisonController {
                     && e.problem().violations().stream().anyMatch(one -> one.field().equals("revision")));
             return ComparisonPage.show(ns, form, shell, api, model, response);
         }
-    }
-
-    /** The result has the rejections, also of new items. Only the restarts need checks. */
-    private static Impact impact(String to, PromotionResult result, Api api) {
-        Impact checked = Impact.of(api, to, result.drafts().stream()
-                .filter(draft -> draft.before() != null && draft.after() != null)
-                .map(draft -> new Impact.Document(draft.item(), null, () -> Optional.ofNullable(draft.after())))
-                .toList());
-        return new Impact(Objects.requireNonNullElse(result.rejections(), List.of()), checked.restarts(),
-                checked.complete());
     }
 
     /** Marks a property as environment-specific, or removes the marks that cover it. */

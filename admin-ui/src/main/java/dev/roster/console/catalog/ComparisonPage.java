@@ -13,6 +13,7 @@ import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.layout.Slice;
 import dev.roster.console.session.Rights;
+import dev.roster.internal.CipherMask;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,10 +68,10 @@ final class ComparisonPage {
 
     /** Returns the key of the message that says what a copy does to a secret; empty if neither value is one. */
     static Optional<String> secretNote(@Nullable String before, @Nullable String after) {
-        if (before != null && before.contains(Catalog.MASK)) {
+        if (before != null && before.contains(CipherMask.MASK)) {
             return Optional.of(after == null ? "promote.secret.removed" : "promote.secret.replaced");
         }
-        return Optional.ofNullable(after).filter(value -> value.contains(Catalog.MASK)).map(_ -> "promote.secret");
+        return Optional.ofNullable(after).filter(value -> value.contains(CipherMask.MASK)).map(_ -> "promote.secret");
     }
 
     /** Returns the differences that a filter shows. */

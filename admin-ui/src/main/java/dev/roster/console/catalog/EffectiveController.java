@@ -6,7 +6,9 @@ import dev.roster.api.config.PropertyOrigin;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Address;
+import dev.roster.console.layout.Download;
 import dev.roster.console.layout.Slice;
+import dev.roster.internal.CipherMask;
 import dev.roster.internal.ReferenceSyntax;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayOutputStream;
@@ -14,10 +16,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Properties;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -35,7 +37,7 @@ class EffectiveController {
     private static final Facets<EffectiveProperty> FACETS = new Facets<>(List.of(
             new Facets.Facet<>("overriding", property -> !property.overridden().isEmpty()),
             new Facets.Facet<>("gray", property -> property.chosen().gray()),
-            new Facets.Facet<>("secrets", property -> property.chosen().value().contains(Catalog.MASK)
+            new Facets.Facet<>("secrets", property -> property.chosen().value().contains(CipherMask.MASK)
                     || ReferenceSyntax.isReference(property.chosen().value())),
             new Facets.Facet<>("open", property -> !property.open().isEmpty())));
 
@@ -47,18 +49,13 @@ class EffectiveController {
     record Row(String name, Origin chosen, List<Origin> overridden, List<String> open) {}
 
     @GetMapping
-    String show(@PathVariable String ns, @RequestParam(defaultValue = "") String application,
-            @RequestParam(defaultValue = "") String profiles, @RequestParam(defaultValue = "") String instance,
-            @RequestParam(defaultValue = "") String prefix, @RequestParam(defaultValue = "") String q,
-            @RequestParam(defaultValue = "") String show, @RequestParam(defaultValue = "0") int offset, Api api,
-            Model model, HttpServletResponse response) {
+    String show(@PathVariable String ns, @RequestParam Map<String, String> sent,
+            @RequestParam(defaultValue = "0") int offset, Api api, Model model, HttpServletResponse response) {
         Catalog catalog = new Catalog(api, ns);
-        Address here = Address.of(ns, "effective").with("application", application.strip())
-                .with("profiles", profiles.strip())
-                .with("instance", instance.strip()).with("prefix", prefix.strip()).with("q", q.strip())
-                .with("show", show);
+        Address here = Address.of(ns, "effective").withSent(sent, "application", "profiles", "instance", "prefix", "q",
+                "show");
         model.addAttribute("here", here).addAttribute("applications", Targets.applications(catalog));
-        if (!application.isBlank()) {
+        if (!here.value("application").isEmpty()) {
             try {
                 resolve(catalog, here, offset, model);
             } catch (RefusedException e) {
@@ -69,9 +66,9 @@ class EffectiveController {
     }
 
     @GetMapping("/properties")
-    ResponseEntity<byte[]> download(@PathVariable String ns, @RequestParam String application,
+    void download(@PathVariable String ns, @RequestParam String application,
             @RequestParam(defaultValue = "") String profiles, @RequestParam(defaultValue = "") String instance,
-            @RequestParam(defaultValue = "") String prefix, Api api) throws IOException {
+            @RequestParam(defaultValue = "") String prefix, Api api, HttpServletResponse response) throws IOException {
         Target target = Target.parse(application, profiles);
         EffectiveConfig config = new Catalog(api, ns).effective(target, instance, prefix);
         Properties properties = new Properties();
@@ -79,7 +76,7 @@ class EffectiveController {
         // Written to a stream, all beyond ASCII is escaped: Spring reads such files as ISO 8859-1.
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         properties.store(file, target.label() + " in " + ns + (config.complete() ? "" : ", incomplete"));
-        return TextFile.download(config.application() + ".properties", file.toString(StandardCharsets.ISO_8859_1));
+        Download.send(response, config.application() + ".properties", file.toString(StandardCharsets.ISO_8859_1));
     }
 
     private static void resolve(Catalog catalog, Address here, int offset, Model model) {

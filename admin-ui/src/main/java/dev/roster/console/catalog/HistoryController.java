@@ -6,6 +6,7 @@ import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.PropertyOrigin;
+import dev.roster.api.config.UndoRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.client.flags.FlagSet;
 import dev.roster.console.diff.DiffView;
@@ -13,7 +14,12 @@ import dev.roster.console.flags.FlagSentences;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Address;
+import dev.roster.console.layout.CursorPage;
+import dev.roster.console.layout.Download;
 import dev.roster.console.layout.Slice;
+import dev.roster.internal.CipherMask;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -54,6 +59,9 @@ class HistoryController {
             return entry.action() != ConfigVersion.Action.DELETED;
         }
     }
+
+    /** A property on both sides of a comparison. A side is null if the property is not set there. */
+    record Difference(String name, @Nullable Origin left, @Nullable Origin right) {}
 
     /** The last version before another that everybody had, of some that are listed newest first. */
     static Optional<Long> before(long version, List<ConfigVersion> versions) {
@@ -95,11 +103,11 @@ class HistoryController {
 
     /** The content of a version as a file, byte for byte but for its secrets. */
     @GetMapping("/versions/{version}/content")
-    ResponseEntity<byte[]> content(@PathVariable String ns, @PathVariable String item, @PathVariable long version,
-            Api api) {
+    void content(@PathVariable String ns, @PathVariable String item, @PathVariable long version,
+            Api api, HttpServletResponse response) throws IOException {
         ConfigItem shown = new Catalog(api, ns).version(item, version);
         String ending = shown.format() == ConfigFormat.TEXT ? "txt" : shown.format().name().toLowerCase(Locale.ROOT);
-        return TextFile.download(item + ".v" + version + "." + ending, shown.content());
+        Download.send(response, item + ".v" + version + "." + ending, shown.content());
     }
 
     @GetMapping("/compare")
@@ -112,20 +120,36 @@ class HistoryController {
         model.addAttribute("name", item).addAttribute("before", before).addAttribute("after", after);
         model.addAttribute("here", Address.of(ns, "configs", item, "compare").with("from", from).with("to", to));
         model.addAttribute("diff", DiffView.between(before.content(), after.content(), "split".equals(view)));
+        model.addAttribute("undo", undo(catalog, item, from, to));
         if (!item.startsWith(FlagSet.ITEM_PREFIX) && !Listing.isLarge(before) && !Listing.isLarge(after)) {
             ConfigComparison comparison = catalog.compare(item, from, to);
             Slice<ConfigDifference> slice = Slice.of(comparison.differences(), offset, Slice.ROWS);
-            Function<PropertyOrigin, Origin> link = origin -> Origin.inVersion(ns, origin);
+            Function<@Nullable PropertyOrigin, @Nullable Origin> link = one -> one == null
+                    ? null
+                    : Origin.inVersion(ns, one);
             model.addAttribute("comparison", comparison).addAttribute("slice", slice);
             model.addAttribute("setAgain", comparison.differences().stream()
                     .filter(one -> isSecret(one.from()) && isSecret(one.to())).count());
-            model.addAttribute("rows", Difference.of(slice.items(), link, link));
+            model.addAttribute("rows", slice.items().stream()
+                    .map(one -> new Difference(one.name(), link.apply(one.from()), link.apply(one.to()))).toList());
         }
         return "console/catalog/versions";
     }
 
+    /** Returns the page that undoes all versions after one, up to another; null if there are none or too many. */
+    private static @Nullable Address undo(Catalog catalog, String item, long from, long to) {
+        List<String> between = catalog.versions(item, Catalog.MAX_LISTED).stream()
+                .filter(one -> one.version() > from && one.version() < to
+                        && one.action() != ConfigVersion.Action.STAGED)
+                .map(one -> item + ':' + one.version()).toList();
+        return from >= to || between.size() >= UndoRequest.MAX_VERSIONS
+                ? null
+                : Address.of(catalog.namespace(), "undo").with("item", item).with("version", to)
+                        .with("also", String.join(",", between));
+    }
+
     private static boolean isSecret(@Nullable PropertyOrigin origin) {
-        return origin != null && origin.value().equals(Catalog.MASK);
+        return origin != null && origin.value().equals(CipherMask.MASK);
     }
 
     /** Returns what each version changed, unless its predecessor is no longer kept. */

@@ -11,6 +11,7 @@ import dev.roster.api.config.ItemClient;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Address;
+import dev.roster.console.layout.CursorPage;
 import dev.roster.console.layout.Slice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,29 +55,27 @@ class ItemsController {
     }
 
     @GetMapping
-    String list(@PathVariable String ns, @RequestParam(defaultValue = "") String q,
-            @RequestParam(defaultValue = "") String show, @RequestParam(defaultValue = "") String label,
-            @RequestParam(defaultValue = "") String order, @RequestParam(defaultValue = "0") int offset, Api api,
-            Model model) {
+    String list(@PathVariable String ns, @RequestParam Map<String, String> sent,
+            @RequestParam(defaultValue = "0") int offset, Api api, Model model) {
         Catalog catalog = new Catalog(api, ns);
-        Address here = Address.of(ns, "configs").with("q", q.strip()).with("show", show).with("label", label)
-                .with("order", order);
-        ApiCall call = catalog.get("/config-adoption").query("contains", q.strip()).query("limit", Slice.ROWS)
+        Address here = Address.of(ns, "configs").withSent(sent, "q", "show", "label", "order");
+        ApiCall call = catalog.get("/config-adoption").query("contains", here.value("q")).query("limit", Slice.ROWS)
                 .query("status", here.query().get("show")).query("label", here.query().get("label"))
                 .query("order", here.query().get("order"));
         AdoptionOverview overview = api.ask(call.query("offset", offset), AdoptionOverview.class);
         Map<String, Integer> counts = counts(overview);
         int all = counts.values().stream().mapToInt(Integer::intValue).sum();
-        int total = counts.getOrDefault(show, all);
+        int total = counts.getOrDefault(here.value("show"), all);
         int from = Slice.start(offset, Slice.ROWS, total);
         if (from != offset) {
             overview = api.ask(call.query("offset", from), AdoptionOverview.class);
         }
         model.addAttribute("here", here).addAttribute("overview", overview).addAttribute("counts", counts);
         model.addAttribute("all", all).addAttribute("slice", new Slice<>(overview.items(), from, total));
-        model.addAttribute("filtered", !q.isBlank() || !label.isEmpty());
+        model.addAttribute("filtered", !here.value("q").isEmpty() || !here.value("label").isEmpty());
         model.addAttribute("rows", rows(overview, catalog.changeSets(),
-                order.isEmpty() && show.isEmpty() && overview.failed() + overview.changing() > 0));
+                here.value("order").isEmpty() && here.value("show").isEmpty()
+                        && overview.failed() + overview.changing() > 0));
         model.addAttribute("unreviewed",
                 api.list(catalog.get("/emergency-publications"), EmergencyPublication.class).items().size());
         return "console/catalog/items";

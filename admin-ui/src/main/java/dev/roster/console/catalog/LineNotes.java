@@ -10,6 +10,7 @@ import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.PropertyOrigin;
 import dev.roster.api.config.PropertyState;
 import dev.roster.console.delivery.PropertyTable;
+import dev.roster.internal.CipherMask;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -133,7 +134,7 @@ final class LineNotes {
         PropertyOrigin chosen = property.chosen();
         takingEffect.add(chosen.line());
         lineOfProperty.put(relaxed(property.name()), chosen.line());
-        boolean secret = chosen.value().contains(Catalog.MASK);
+        boolean secret = chosen.value().contains(CipherMask.MASK);
         if (secret) {
             add(chosen.line(), new Note(Kind.SECRET, "", null));
         }

@@ -1,6 +1,7 @@
 package dev.roster.console.catalog;
 
 import dev.roster.api.config.ConfigItem;
+import dev.roster.internal.CipherMask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -18,7 +19,7 @@ record Listing(List<Line> lines, int first, int total, boolean complete) {
     static final int MAX_LINES = 2000;
 
     private static final int MAX_LINE_CHARS = 10_000;
-    private static final Pattern MASK = Pattern.compile(Catalog.MASK, Pattern.LITERAL);
+    private static final Pattern MASK = Pattern.compile(CipherMask.MASK, Pattern.LITERAL);
 
     /** Larger documents get neither notes nor a comparison by property: parsing them would take most of a second. */
     private static final int MAX_PARSED_CHARS = 64 * 1024;

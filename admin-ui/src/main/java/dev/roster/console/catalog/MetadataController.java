@@ -55,10 +55,13 @@ class MetadataController {
         return BACK;
     }
 
+    /** @param supplied whether to remove what applications have sent, instead of what was uploaded */
     @PostMapping("/remove")
-    String remove(@PathVariable String ns, @PathVariable String item, Api api, RedirectAttributes redirect) {
-        api.tell(ApiCall.delete(API_PATH, ns, item));
-        Flash.done(redirect, "config.metadata.removed", item);
+    String remove(@PathVariable String ns, @PathVariable String item,
+            @RequestParam(defaultValue = "false") boolean supplied,
+            Api api, RedirectAttributes redirect) {
+        api.tell(ApiCall.delete(API_PATH + (supplied ? "/supplied" : ""), ns, item));
+        Flash.done(redirect, supplied ? "config.metadata.supplied.removed" : "config.metadata.removed", item);
         return BACK;
     }
 
@@ -67,13 +70,6 @@ class MetadataController {
             @RequestParam(defaultValue = "false") boolean refuse, Api api, RedirectAttributes redirect) {
         api.tell(ApiCall.put(API_PATH + "/supplied/policy", ns, item).body(new MetadataPolicyRequest(refuse)));
         Flash.done(redirect, refuse ? "config.metadata.refuses" : "config.metadata.warns");
-        return BACK;
-    }
-
-    @PostMapping("/remove-supplied")
-    String removeSupplied(@PathVariable String ns, @PathVariable String item, Api api, RedirectAttributes redirect) {
-        api.tell(ApiCall.delete(API_PATH + "/supplied", ns, item));
-        Flash.done(redirect, "config.metadata.supplied.removed", item);
         return BACK;
     }
 }

@@ -11,6 +11,7 @@ import dev.roster.api.config.PropertyOrigin;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.ServerAwayException;
+import dev.roster.internal.CipherMask;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,6 @@ public record Impact(List<ClientRejection> rejections, List<Restart> restarts, b
     /** Each takes up to four calls. */
     private static final int MAX_ITEMS = 50;
     private static final int MAX_NAMES = 10;
-    private static final String MASK = "{cipher}***";
 
     /** The first properties of an item that need a restart, and how many more do. */
     public record Restart(String item, String properties, int more) {}
@@ -44,7 +44,13 @@ public record Impact(List<ClientRejection> rejections, List<Restart> restarts, b
      * @param format null for that of the current version
      * @param text is only read if needed; empty if it is not available
      */
-    public record Document(String item, @Nullable ConfigFormat format, Supplier<Optional<String>> text) {}
+    public record Document(String item, @Nullable ConfigFormat format, Supplier<Optional<String>> text) {
+
+        /** Takes a text that is at hand; null if it is not available. */
+        public Document(String item, @Nullable ConfigFormat format, @Nullable String text) {
+            this(item, format, () -> Optional.ofNullable(text));
+        }
+    }
 
     /** Checks documents. A check that fails never stands in the way of a change, which may end an outage. */
     public static Impact of(Api api, String namespace, List<Document> documents) {
@@ -62,15 +68,22 @@ public record Impact(List<ClientRejection> rejections, List<Restart> restarts, b
                 all.size() == documents.size() && all.stream().allMatch(Impact::complete));
     }
 
+    /** Adds the restarts to the rejections of a preview, which has those also for users who may not check documents. */
+    public static Impact of(Api api, String namespace, @Nullable List<ClientRejection> rejections,
+            List<Document> documents) {
+        Impact checked = of(api, namespace, documents);
+        return new Impact(Objects.requireNonNullElse(rejections, List.of()), checked.restarts, checked.complete);
+    }
+
     static Impact of(Item item, ConfigFormat format, String text) {
-        return of(item.api(), item.namespace(), List.of(new Document(item.name(), format, () -> Optional.of(text))));
+        return of(item.api(), item.namespace(), List.of(new Document(item.name(), format, text)));
     }
 
     static Impact of(String item, String text, ConfigCheck check, ItemClients clients) {
         Forecast forecast = new Forecast(clients, check, (key, _) -> key);
         ConfigComparison comparison = check.comparison();
         // A masked secret differs from the stored one, whether it changes or not.
-        boolean masked = text.contains(MASK);
+        boolean masked = text.contains(CipherMask.MASK);
         List<ConfigDifference> differences = comparison == null ? List.of() : comparison.differences();
         List<String> names = differences.stream()
                 .filter(one -> !(masked && isSecret(one.from()) && isSecret(one.to())))
@@ -85,7 +98,7 @@ public record Impact(List<ClientRejection> rejections, List<Restart> restarts, b
     }
 
     private static boolean isSecret(@Nullable PropertyOrigin origin) {
-        return origin != null && origin.value().contains(MASK);
+        return origin != null && origin.value().contains(CipherMask.MASK);
     }
 
     private static Optional<Impact> check(Item item, Document document) {

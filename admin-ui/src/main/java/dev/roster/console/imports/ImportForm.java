@@ -1,11 +1,8 @@
 package dev.roster.console.imports;
 
-import dev.roster.api.config.ConfigFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * What the user says of how an archive is to be read.
@@ -15,16 +12,6 @@ import java.util.stream.Stream;
 record ImportForm(Map<String, String> values) {
     private static final List<String> FIELDS = List.of("source", "format", "encoding", "keepExtensions", "keepFolder",
             "environment", "prefix", "dataKey", "searchPaths", "label");
-
-    /** Fields with a list of values, of which the first is for whoever does not know. */
-    private static final Map<String, List<String>> CHOICES = Map.of("source",
-            List.of("", "nacos", "apollo", "consul", "files", "roster"), "format", formats(), "keepFolder",
-            List.of("", "true", "false"), "keepExtensions", List.of("", "true"));
-
-    private static List<String> formats() {
-        return Stream.concat(Stream.of(""),
-                Stream.of(ConfigFormat.values()).map(format -> format.name().toLowerCase(Locale.ROOT))).toList();
-    }
 
     /** Takes what the page has fields for. */
     static ImportForm of(Map<String, String> sent) {
@@ -36,11 +23,6 @@ record ImportForm(Map<String, String> values) {
 
     public List<String> fields() {
         return FIELDS;
-    }
-
-    /** The values to choose from, empty for a field that takes any text. */
-    public List<String> choices(String field) {
-        return CHOICES.getOrDefault(field, List.of());
     }
 
     public String value(String field) {

@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -39,7 +38,7 @@ record Preview(ConfigImportReport report, String settings) {
     Impact impact(Api api) {
         return Impact.of(api, report.namespace(), Stream.concat(items(Outcome.CONFLICT), items(Outcome.CREATED))
                 .map(item -> new Impact.Document(Objects.requireNonNull(item.name()), item.format(),
-                        () -> Optional.ofNullable(item.after())))
+                        item.after()))
                 .toList());
     }
 
@@ -82,16 +81,6 @@ record Preview(ConfigImportReport report, String settings) {
     public Map<Outcome, Long> counts() {
         return report.items().stream().collect(Collectors.groupingBy(ConfigImportItem::outcome,
                 () -> new TreeMap<>(Comparator.comparingInt(ORDER::indexOf)), Collectors.counting()));
-    }
-
-    public String shape(Outcome outcome) {
-        return switch (outcome) {
-            case MALFORMED -> "down";
-            case CONFLICT -> "warning";
-            case CREATED, CHANGED -> "starting";
-            case UNCHANGED -> "up";
-            case SKIPPED, IGNORED -> "out";
-        };
     }
 
     /**

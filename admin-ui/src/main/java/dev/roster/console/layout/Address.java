@@ -28,6 +28,15 @@ public record Address(String path, Map<String, String> query) {
         return new Address(path, changed);
     }
 
+    /** This address with some parameters of a request, as far as they are not blank. */
+    public Address withSent(Map<String, String> sent, String... names) {
+        Address result = this;
+        for (String name : names) {
+            result = result.with(name, Forms.textOrNull(sent.get(name)));
+        }
+        return result;
+    }
+
     /** The value of a parameter, empty if it is not there. */
     public String value(String name) {
         return query.getOrDefault(name, "");

@@ -4,6 +4,7 @@ import dev.roster.console.gateway.GatewayException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.ContentDisposition;
@@ -54,6 +55,11 @@ public final class Download extends OutputStream {
             log.warn("The download of {} broke off: {}", name, e.toString());
             response.sendError(ABORT);
         }
+    }
+
+    /** Answers with a text that browsers save and never show as a page. */
+    public static void send(HttpServletResponse response, String name, String text) throws IOException {
+        send(response, name, "text/plain;charset=UTF-8", out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override

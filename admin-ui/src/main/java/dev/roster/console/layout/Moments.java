@@ -80,6 +80,15 @@ public final class Moments {
         }
     }
 
+    /** The start of the period that a page is filtered by: {@code from}, else the {@code hour} or {@code today} of {@code when}. */
+    public @Nullable Instant start(Address page) {
+        return parse(page.value("from")).orElseGet(() -> switch (page.value("when")) {
+            case "hour" -> now().minus(Duration.ofHours(1));
+            case "today" -> now().atZone(zone()).truncatedTo(ChronoUnit.DAYS).toInstant();
+            default -> null;
+        });
+    }
+
     /** How far a moment is from now, as exactly as people care: {@code 20 s}, {@code 36 min}, {@code 4 h 10 min}, {@code 2 days 3 hours}. */
     public String since(Instant instant) {
         Duration distance = Duration.between(instant, now()).abs();

@@ -3,6 +3,7 @@ package dev.roster.console.table;
 import dev.roster.api.config.ItemProperty;
 import dev.roster.api.config.PropertyEditRequest;
 import dev.roster.api.config.PropertyEditRequest.Action;
+import dev.roster.internal.CipherMask;
 import dev.roster.internal.ReferenceSyntax;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 record RowForm(String row, Integer document, String property, String value, String note, Boolean secret,
         String oldValue, String oldNote, Boolean noteless, Boolean multiline) {
-    static final String MASK = "{cipher}***";
     static final RowForm CLOSED = new RowForm("", 0, "", "", "", false, "", "", false, false);
 
     private static final String MARK = "{secret}";
@@ -50,7 +50,7 @@ record RowForm(String row, Integer document, String property, String value, Stri
     static RowForm editing(ItemProperty shown) {
         String value = Objects.requireNonNullElse(shown.value(), "");
         String note = Objects.requireNonNullElse(shown.comment(), "");
-        boolean secret = value.equals(MASK);
+        boolean secret = value.equals(CipherMask.MASK);
         return new RowForm("edit", shown.document(), shown.name(), secret ? "" : value, note, secret, value, note,
                 shown.comment() == null, false);
     }
@@ -73,7 +73,7 @@ record RowForm(String row, Integer document, String property, String value, Stri
     }
 
     public boolean wasSecret() {
-        return oldValue.equals(MASK);
+        return oldValue.equals(CipherMask.MASK);
     }
 
     public boolean edits(ItemProperty shown) {

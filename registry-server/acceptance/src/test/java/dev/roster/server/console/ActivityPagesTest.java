@@ -77,6 +77,8 @@ class ActivityPagesTest extends ChangesTest {
 
         assertThat(stored("/configs/orders")).contains("max-items: 10\\ntext: b");
         assertThat(shown(".failure")).contains("That change has been undone.").doesNotContain("Undo");
+        assertThat(browser.notice()).contains("Error rates take up to half a minute");
+        open("/apps/orders");
         assertThat(shown(".band")).contains("1 emergency publication");
         assertThat(browser.page().select("#requests .mark")).isNotEmpty();
     }

@@ -3,18 +3,24 @@ package dev.roster.server.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.server.web.Audited;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.MessageSource;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 class AuditPagesTest extends ConsoleTest {
 
@@ -57,6 +63,30 @@ class AuditPagesTest extends ConsoleTest {
         openWhenItHas("instance.change");
 
         assertThat(browser.page().select(".changes").eachText()).contains("a up → draining ticket 4711");
+    }
+
+    @Test
+    void hasNoEntryForAPreviewAndNamesAnUndoAndARemoval() {
+        publish("orders", "a: 1\n");
+        register("orders", "a", "");
+        call("POST", "/config-undos", "{\"versions\": {\"orders\": [1]}, \"preview\": true}");
+        call("DELETE", "/configs/orders?preview=true", "");
+        call("POST", "/config-undos", "{\"versions\": {\"orders\": [1]}}");
+        call("POST", "/instances/actions", "{\"action\":\"remove\",\"service\":\"orders\",\"ids\":[\"a\"]}");
+
+        openWhenItHas("instance.change");
+
+        assertThat(deeds()).contains("Undo " + namespace, "Remove instance " + namespace + " / orders / a")
+                .noneMatch(deed -> deed.contains("review"));
+    }
+
+    @Test
+    void hasWordsForEveryActionOfTheApi(@Autowired RequestMappingHandlerMapping requestMappingHandlerMapping,
+            @Autowired MessageSource texts) {
+        assertThat(requestMappingHandlerMapping.getHandlerMethods().values().stream()
+                .flatMap(method -> Stream.ofNullable(method.getMethodAnnotation(Audited.class))).map(Audited::value)
+                .filter(action -> texts.getMessage("audit.action." + action, null, null, Locale.ENGLISH) == null))
+                .isEmpty();
     }
 
     @Test

@@ -131,7 +131,7 @@ class EffectivePagesTest extends CatalogTest {
                 "/effective?application=orders", "/effective/properties?application=orders",
                 "/compare?application=orders&toProfiles=eu&to=" + namespace)) {
             open(page);
-            assertThat(browser.body()).as(page).contains("{cipher}***").doesNotContain("hunter");
+            assertThat(browser.body()).as(page).containsAnyOf("{cipher}***", ">secret<").doesNotContain("hunter");
         }
     }
 }

@@ -133,8 +133,8 @@ class ItemPagesTest extends CatalogTest {
 
         assertThat(browser.rows("#history"))
                 .extracting(row -> String.join("|", row.get(2), row.get(3), row.get(5), row.get(6)))
-                .containsExactly("3|Rolled back to version 1 Current|<i>too slow</i>|What changed",
-                        "2|Published||What changed Roll back…", "1|Published||Roll back…");
+                .containsExactly("3|Rolled back to version 1 Current|<i>too slow</i>|Undo What changed",
+                        "2|Published||Undo What changed Roll back…", "1|Published||Undo Roll back…");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.roster.console.catalog;
+package dev.roster.console.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

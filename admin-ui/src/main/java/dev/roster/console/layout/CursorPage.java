@@ -1,4 +1,4 @@
-package dev.roster.console.catalog;
+package dev.roster.console.layout;
 
 import dev.roster.api.Page;
 import dev.roster.console.gateway.RefusedException;
@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param restarted whether this is the first page since the revision of the wanted one is gone
  * @param <T> what is listed
  */
-record CursorPage<T>(List<T> items, @Nullable String next, boolean first, boolean restarted) {
+public record CursorPage<T>(List<T> items, @Nullable String next, boolean first, boolean restarted) {
 
     /** Reads the page at a cursor, the first one for null. */
-    static <T> CursorPage<T> read(@Nullable String cursor, Function<@Nullable String, Page<T>> list) {
+    public static <T> CursorPage<T> read(@Nullable String cursor, Function<@Nullable String, Page<T>> list) {
         try {
             Page<T> page = list.apply(cursor);
             return new CursorPage<>(page.items(), page.nextCursor(), cursor == null, false);
