@@ -36,6 +36,7 @@ import javax.net.ssl.TrustManagerFactory;
  *
  * URLS and PASSWORD-FILES are lists with commas; the first server that answers and the first file that exists are used. Options are those
  * of the server's commands: {@code --url}, {@code --ca-file}, {@code --user}, {@code --password-file}, {@code --token-file}.
+ * The variable ROSTER_LAUNCHER_AUTHORIZATION replaces the credentials with the value of that header.
  * Exit code 1 and one line on stderr when it cannot be done.
  */
 final class LauncherCalls {
@@ -48,6 +49,7 @@ final class LauncherCalls {
 
     private static final List<String> DEMO_NAMESPACES = List.of("staging", "production");
 
+    private static final String DEMO_PREFIX = "demo-";
     private static final List<String> OPTIONS = List.of("url", "ca-file", "user", "password-file", "token-file");
 
     private final HttpClient client;
@@ -56,10 +58,13 @@ final class LauncherCalls {
 
     private LauncherCalls(String urls, String passwordFiles, Map<String, String> options) throws IOException, Refused {
         servers = List.of(options.getOrDefault("url", urls).split(",")).stream().map(URI::create).toList();
-        authorization = options.containsKey("token-file")
-                ? "Bearer " + secret(options.get("token-file"))
-                : "Basic " + Base64.getEncoder().encodeToString((options.getOrDefault("user", "admin") + ":"
-                        + secret(options.getOrDefault("password-file", passwordFiles))).getBytes(UTF_8));
+        var given = System.getenv().getOrDefault("ROSTER_LAUNCHER_AUTHORIZATION", "");
+        authorization = !given.isEmpty()
+                ? given
+                : options.containsKey("token-file")
+                        ? "Bearer " + secret(options.get("token-file"))
+                        : "Basic " + Base64.getEncoder().encodeToString((options.getOrDefault("user", "admin") + ":"
+                                + secret(options.getOrDefault("password-file", passwordFiles))).getBytes(UTF_8));
         var builder = HttpClient.newBuilder().connectTimeout(TIMEOUT);
         if (options.containsKey("ca-file")) {
             builder.sslContext(trusting(options.get("ca-file")));
@@ -72,7 +77,8 @@ final class LauncherCalls {
         for (var argument : arguments) {
             var equals = argument.indexOf('=');
             if (!argument.startsWith("--") || equals < 0 || !OPTIONS.contains(argument.substring(2, equals))) {
-                throw new Refused("unknown option " + argument + "; there are --" + String.join("=…, --", OPTIONS) + "=…");
+                throw new Refused(
+                        "unknown option " + argument + "; there are --" + String.join("=…, --", OPTIONS) + "=…");
             }
             options.put(argument.substring(2, equals), argument.substring(equals + 1));
         }
@@ -105,7 +111,8 @@ final class LauncherCalls {
             var all = List.of(args);
             switch (args[0]) {
                 case "leader" ->
-                    System.out.println(new LauncherCalls(args[1], args[2], options(all.subList(3, args.length))).leader());
+                    System.out.println(
+                            new LauncherCalls(args[1], args[2], options(all.subList(3, args.length))).leader());
                 case "prepare-samples" -> new LauncherCalls(args[1], args[2], options(all.subList(5, args.length)))
                         .prepareSamples(Path.of(args[3]), Path.of(args[4]));
                 case "prepare-demo" -> new LauncherCalls(args[1], args[2], options(all.subList(5, args.length)))
@@ -145,18 +152,19 @@ final class LauncherCalls {
 
     /**
      * Real applications must neither read the demo's items nor call its instances, so it takes only namespaces that are
-     * empty or have its marker.
+     * new or have its marker. On a server with real ones of these names, its own have a prefix.
      */
     private void prepareDemo(Path tokens, Path folder) throws IOException, Refused, InterruptedException {
         var used = expect(call("GET", "/api/v1/namespaces", null), 200);
-        for (var namespace : DEMO_NAMESPACES) {
-            if (used.contains(quote(namespace)) && call("GET", marker(namespace), null).statusCode() != 200) {
-                throw new Refused("the namespace " + namespace + " is already in use, so nothing was changed; give the"
-                        + " demo a server of its own with 'ROSTER_DATA=data/demo bin/roster start'");
-            }
+        var prefix = isFree("", used) ? "" : DEMO_PREFIX;
+        if (!prefix.isEmpty() && !isFree(prefix, used)) {
+            throw new Refused("the demo's environments, also with the prefix " + prefix
+                    + ", are already in use, so nothing was"
+                    + " changed; give the demo a server of its own with 'ROSTER_DATA=data/demo bin/roster start'");
         }
-        Files.createDirectories(tokens);
-        for (var namespace : DEMO_NAMESPACES) {
+        Files.writeString(Files.createDirectories(tokens).resolve("prefix"), prefix);
+        for (var stage : DEMO_NAMESPACES) {
+            var namespace = prefix + stage;
             if (!used.contains(quote(namespace))) {
                 expect(call("PUT", marker(namespace), "created by bin/roster samples --demo"), 200, 201);
             }
@@ -164,10 +172,19 @@ final class LauncherCalls {
             for (var name : List.of("orders", "inventory")) {
                 var application = "/api/v1/namespaces/" + namespace + "/applications/" + name;
                 expect(call("PUT", application, "{}"), 200);
-                saveToken(tokens.resolve(name + "-" + namespace + ".token"),
+                saveToken(tokens.resolve(name + "-" + stage + ".token"),
                         call("POST", application + "/tokens", "{\"description\": \"demo\", \"ttl\": \"P30D\"}"));
             }
         }
+    }
+
+    private boolean isFree(String prefix, String used) throws Refused, InterruptedException {
+        for (var stage : DEMO_NAMESPACES) {
+            if (used.contains(quote(prefix + stage)) && call("GET", marker(prefix + stage), null).statusCode() != 200) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** A key, because an item would be listed as an application. */
@@ -204,7 +221,8 @@ final class LauncherCalls {
         var item = name.substring(0, dot);
         var path = "/api/v1/namespaces/" + namespace + "/configs/" + item;
         if (call("GET", path, null).statusCode() == 200) {
-            System.out.println("roster: configuration " + item + " already exists in " + namespace + " and was not changed");
+            System.out.println(
+                    "roster: configuration " + item + " already exists in " + namespace + " and was not changed");
             return;
         }
         expect(call("PUT", path, "{\"format\": \"" + format + "\", \"content\": " + quote(Files.readString(file))
@@ -226,7 +244,8 @@ final class LauncherCalls {
                 }
                 reason = server + " has no leader yet";
             } catch (ConnectException e) {
-                reason = "nothing answers at " + server;
+                reason = "nothing answers at " + server
+                        + "; 'bin/roster start' starts a server, and --url=… names another";
             } catch (SSLHandshakeException e) {
                 reason = server + " has no certificate that is trusted for this name: " + e.getMessage()
                         + "; call it by a name in its certificate with --url=…, and name its authority with --ca-file=…";
@@ -243,7 +262,8 @@ final class LauncherCalls {
             return response.body();
         }
         if (response.statusCode() == 401) {
-            throw new Refused("the password in the data folder is not the admin's any more");
+            throw new Refused(
+                    "the server rejects the credentials; give others with --user=… and --password-file=…, or --token-file=…");
         }
         throw new Refused(response.request().method() + " " + response.uri() + " was answered with "
                 + response.statusCode() + ": " + response.body());

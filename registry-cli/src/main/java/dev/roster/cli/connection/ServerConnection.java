@@ -201,8 +201,8 @@ public final class ServerConnection {
         return " --" + name + "=" + (value.matches("[\\w.,:/@-]+") ? value : "'" + value.replace("'", "'\\''") + "'");
     }
 
-    @Nullable
-    String caFile() throws Refused {
+    /** Returns the file of the trusted authorities; null for those of the JDK. */
+    public @Nullable String caFile() throws Refused {
         return setting(caFile, "CA_FILE").orElse(context().map(Contexts.Context::caFile).orElse(null));
     }
 

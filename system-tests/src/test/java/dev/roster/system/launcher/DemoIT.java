@@ -31,7 +31,7 @@ class DemoIT {
 
     @TempDir
     private Path clone;
-    private final RosterProcess server = RosterProcess.builder().jvmOptions("-Droster.launched=member-1").build();
+    private final RosterProcess server = RosterProcess.builder().build();
     private Process launcher;
 
     @BeforeEach
@@ -42,8 +42,6 @@ class DemoIT {
         // The jar is already built.
         assertThat(Files.writeString(clone.resolve("mvnw"), "#!/bin/sh\n").toFile().setExecutable(true)).isTrue();
         server.start().awaitReady(PATIENCE);
-        Files.writeString(Files.createDirectories(clone.resolve(".roster/run")).resolve("member-1.pid"),
-                server.pid() + "\n");
     }
 
     @AfterEach
@@ -81,10 +79,10 @@ class DemoIT {
 
         launch();
 
-        assertThat(launcher.waitFor(PATIENCE)).isTrue();
-        assertThat(launcher.exitValue()).isEqualTo(1);
-        assertThat(output()).contains("the namespace production is already in use");
-        assertThat(server.client().cluster().namespaces().items()).doesNotContain("staging");
+        await().atMost(PATIENCE).failFast(() -> assertThat(launcher.isAlive()).as("%s", output()).isTrue())
+                .until(() -> output().contains("in demo-staging and demo-production"));
+        assertThat(server.client().cluster().namespaces().items()).contains("demo-production")
+                .doesNotContain("staging");
     }
 
     private void breakAndUndo(String namespace, String name, String good, String bad) {
