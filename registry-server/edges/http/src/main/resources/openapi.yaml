@@ -6972,6 +6972,29 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/blocked-names:
+    get:
+      operationId: getBlockedNames
+      tags: [access]
+      summary: Get the names of blocked people
+      description: Any role. A global admin gets all, the admin of a namespace the local users with a role there, and others none.
+      parameters:
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The names
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BlockedNames'}
+              example: {names: [eve]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/blocks:
     get:
       operationId: listBlocks
@@ -7844,9 +7867,11 @@ paths:
       description: |
         Role admin in the namespace. The application may register instances of the service of its name, find all services of the namespace,
         read the items `application` and those of its own name, with those of its profiles, and use locks and the like that are called after it.
+        The name of a retired application with items or secrets needs the confirmation `retired:NAMESPACE/NAME`.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/application'
+        - $ref: '#/components/parameters/confirm'
       requestBody:
         required: true
         content:
@@ -7924,6 +7949,41 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/HolderNotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/applications/{application}/onboarding:
+    post:
+      operationId: onboardApplication
+      tags: [access]
+      summary: Set an application up with its team, grants and tokens
+      description: |
+        Role admin in each environment; a global admin to create the team. It adds what is missing; a rejected request changes nothing. A token lasts a year;
+        with a password or single sign-on it is renewable for three. A new environment, the name of a retired application, and items that the
+        owners of another application would lose each need a confirmation.
+      parameters:
+        - $ref: '#/components/parameters/application'
+        - $ref: '#/components/parameters/confirm'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/OnboardingRequest'}
+            example: {namespaces: [default], profiles: [production]}
+      responses:
+        '200':
+          description: What was added
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OnboardingResult'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -9929,7 +9989,7 @@ components:
     confirm:
       name: confirm
       in: query
-      description: The name of something that may be deleted although it is in use; can be repeated
+      description: A name from a `confirmation-required` response, such as that of something in use that may be deleted; can be repeated
       schema: {type: array, items: {type: string}}
       example: [orders]
     namespaceOrPattern:
@@ -10780,6 +10840,38 @@ components:
       properties:
         holder: {type: string}
         by: {type: string, description: 'What it follows from, for people'}
+        grant: {$ref: '#/components/schemas/Grant', description: 'The grant that gives the access; without one, only the role'}
+        grantedIn: {type: string, description: The namespace or pattern of that grant; absent for a global role or an application's own rights}
+    BlockedNames:
+      type: object
+      required: [names]
+      properties:
+        names: {type: array, items: {type: string}}
+    OnboardingRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        namespaces: {type: array, maxItems: 20, items: {type: string}, description: Where; required}
+        team: {type: string, description: 'The group that owns it; without one, each member is an owner'}
+        members: {type: array, maxItems: 300, items: {type: string}, description: 'The users of a new group, or at most 20 owners'}
+        onCall: {type: boolean, default: false, description: Whether the owners may stop and undo changes without review}
+        profiles: {type: array, maxItems: 20, items: {type: string}, description: Added to those that it has}
+        secrets: {type: boolean, default: false, description: Whether its tokens read the secrets of their namespace}
+    OnboardingResult:
+      type: object
+      required: [groupCreated, environments]
+      properties:
+        groupCreated: {type: boolean}
+        environments: {type: array, items: {$ref: '#/components/schemas/OnboardedEnvironment'}}
+    OnboardedEnvironment:
+      type: object
+      required: [namespace, accountCreated, profiles, granted]
+      properties:
+        namespace: {type: string}
+        accountCreated: {type: boolean}
+        profiles: {type: array, items: {type: string}}
+        granted: {type: array, items: {type: string}, description: The owners that got a grant}
+        token: {type: string, description: 'The secret of a new token; absent if it has a suitable one, or security is disabled'}
     GroupRequest:
       type: object
       additionalProperties: false

@@ -25,6 +25,8 @@ public record AccessReport(String namespace, Role role, @Nullable Kind kind, @Nu
      *
      * @param holder who: {@code user:eve}, {@code group:payments} or {@code application:shop:orders}
      * @param by a human-readable description of where the access comes from
+     * @param grant the grant that gives the access; without one, only the role
+     * @param grantedIn the namespace or pattern of that grant; null for a global role or an application's own rights
      */
-    public record Holder(String holder, String by) {}
+    public record Holder(String holder, String by, @Nullable Grant grant, @Nullable String grantedIn) {}
 }

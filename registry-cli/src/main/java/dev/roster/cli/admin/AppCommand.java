@@ -8,6 +8,7 @@ import dev.roster.cli.command.CommandGroup;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Json;
 import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.DeletionOptions;
 import dev.roster.cli.connection.NamespaceOptions;
 import dev.roster.cli.connection.ServerConnection;
 import java.io.IOException;
@@ -62,6 +63,9 @@ public final class AppCommand implements Callable<String>, CommandGroup {
     @Option(names = "--file", paramLabel = "FILE", description = "Where to write the token. Default: NAME.token.")
     private @Nullable String file;
 
+    @Mixin
+    private final DeletionOptions.Confirmations confirmations = new DeletionOptions.Confirmations();
+
     @Override
     public List<Class<?>> actions() {
         return List.of(RetireCommands.Retire.class, RetireCommands.Undelete.class);
@@ -98,7 +102,7 @@ public final class AppCommand implements Callable<String>, CommandGroup {
                 : "\nIt reads the items of the profiles " + String.join(", ", allProfiles) + ".") + missingSecrets();
         Map<String, Object> token = new HashMap<>(Map.of("description", name, "ttl", ttl, "secrets", secrets));
         token.put("renewableFor", renewableFor);
-        server.call("PUT", application, Json.MAPPER.writeValueAsString(settings));
+        server.call("PUT", application + confirmations.asQuery(), Json.MAPPER.writeValueAsString(settings));
         try (InputStream answer = server.call("POST", application + "/tokens",
                 Json.MAPPER.writeValueAsString(token))) {
             IssuedToken issued = Json.MAPPER.readValue(answer.readAllBytes(), IssuedToken.class);

@@ -120,7 +120,7 @@ public final class Failures {
     /** Describes a server's problem, with the violations that its detail does not name. */
     public static String describe(Problem problem) {
         if ("confirmation-required".equals(problem.code())) {
-            return problem.detail() + ".\nNothing was changed. To delete it anyway, add"
+            return problem.detail() + ".\nNothing was changed. To go ahead, add"
                     + problem.violations().stream().map(one -> " --confirm=" + one.value())
                             .collect(Collectors.joining());
         }

@@ -292,6 +292,7 @@ import dev.roster.api.security.AuditRecordChange;
 import dev.roster.api.security.AuditVerification;
 import dev.roster.api.security.Block;
 import dev.roster.api.security.BlockRequest;
+import dev.roster.api.security.BlockedNames;
 import dev.roster.api.security.ConsoleSessionInfo;
 import dev.roster.api.security.ConsoleSessionRequest;
 import dev.roster.api.security.ConsoleSessionState;
@@ -304,6 +305,8 @@ import dev.roster.api.security.Identity;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.api.security.OidcClient;
+import dev.roster.api.security.OnboardingRequest;
+import dev.roster.api.security.OnboardingResult;
 import dev.roster.api.security.Permissions;
 import dev.roster.api.security.Permissions.HeldPermission;
 import dev.roster.api.security.Permissions.NamespacePermissions;
@@ -404,6 +407,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             RolloutSettings.class, RolloutSettingsRequest.class,
             CallReportRequest.class, ServiceCalls.class, CanaryStatus.class, CanaryActionRequest.class,
             StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,
+            OnboardingRequest.class, OnboardingResult.class, OnboardingResult.OnboardedEnvironment.class,
+            BlockedNames.class,
             Account.class, Block.class, BlockRequest.class, ConsoleSessionInfo.class, SamePersonRule.class,
             OidcClient.class, SignInOptions.class,
             ConsoleSessionRequest.class, ConsoleSessionState.class, Identity.class, Permissions.class,

@@ -3,6 +3,7 @@ package dev.roster.server.boot;
 import dev.roster.server.deletion.Deletions;
 import dev.roster.server.job.Job;
 import dev.roster.server.retirement.Comebacks;
+import dev.roster.server.retirement.Onboardings;
 import dev.roster.server.retirement.Retirements;
 import java.time.Duration;
 import java.util.Collections;
@@ -11,9 +12,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The end of an application's life. */
+/** The beginning and the end of an application's life. */
 @Configuration(proxyBeanMethods = false)
-@Import({Retirements.class, Comebacks.class})
+@Import({Onboardings.class, Retirements.class, Comebacks.class})
 class RetirementConfiguration {
     @Bean
     Job retiredApplicationsJob(Retirements retirements, Deletions rule) {

@@ -103,7 +103,7 @@ class ApplyDeletionsTest extends CommandTest {
         register("orders-1");
         String expiring = "namespaces: {NS: {expiresAt: " + Instant.now().plusSeconds(3600) + ", quota: {items: 5}}}";
 
-        assertThat(apply(3, expiring, "")).contains("orders-1");
+        assertThat(apply(3, expiring, "")).contains("orders-1", "stays until").doesNotContain("Deleting");
         apply(0, expiring, " --confirm=NS");
 
         apply(0, expiring, " --check");

@@ -30,6 +30,7 @@ import dev.roster.server.store.Txn;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -127,6 +128,14 @@ public final class EnvironmentDeletions {
                 : purge && environment.expiresAt() == null ? "it cannot be undeleted" : null;
         return new Deletion(name.value(), removes, dependents, rule.recentlyUsed(tokens), reason,
                 purge ? null : restorableUntil(environment));
+    }
+
+    /** Returns the confirmation that a first expiry needs, if the environment is in use. Checks no access. */
+    public Optional<Deletion> describeExpiry(ReadView view, Environment environment, Instant at) {
+        return Optional.of(describe(view, environment, false)).filter(Deletion::needsConfirmation)
+                .map(now -> Deletions.question(now.name(), "the environment stays until "
+                        + at.truncatedTo(ChronoUnit.SECONDS) + ", and is then deleted without asking again; "
+                        + now.describeDependents()));
     }
 
     private static long count(ReadView view, String prefix, NamespaceName name) {

@@ -125,7 +125,7 @@ public final class Environments {
             Environment next = changed(admin, creates ? null : before, name, settings, now);
             if (before != null && !creates && before.expiresAt() == null && next.expiresAt() != null) {
                 // An expiry asks no more, so setting the first one is the decision to delete.
-                Deletions.require(List.of(deletions.describe(view, before, false)));
+                Deletions.require(deletions.describeExpiry(view, before, next.expiresAt()).stream().toList());
             }
             if (before != null && before.isRestorable()) {
                 if (before.expiresAt() == null) {

@@ -128,6 +128,7 @@ final class AccessMappers {
             value.allowOnly("profiles", "pipeline");
             Application wanted = new Application(name(id), value.get("profiles", YamlValue::texts, List.of()),
                     value.get("pipeline", YamlValue::flag, false), caller.name(), Instant.EPOCH, 0);
+            retirements.checkName(wanted.name()).ifPresent(context::requireConfirmed);
             return new Desired(form(wanted),
                     () -> applications.put(caller, wanted.name(), wanted.profiles(), wanted.pipeline()));
         }

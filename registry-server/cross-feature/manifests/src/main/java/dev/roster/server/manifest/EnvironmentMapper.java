@@ -55,9 +55,11 @@ record EnvironmentMapper(Environments environments, EnvironmentDeletions deletio
                                     + " 'never' for a production environment and the default one")
                     : e;
         }
-        if (next.expiresAt() != null
-                && Environments.find(store.view(), name).filter(one -> one.expiresAt() == null).isPresent()) {
-            context.requireConfirmed(deletions.preview(caller, name, false));
+        Instant expiry = next.expiresAt();
+        if (expiry != null) {
+            Environments.find(store.view(), name).filter(one -> one.expiresAt() == null && one.deleted() == null)
+                    .flatMap(one -> deletions.describeExpiry(store.view(), one, expiry))
+                    .ifPresent(context::requireConfirmed);
         }
         return new Desired(form(next), () -> environments.put(caller, name, settings, now));
     }

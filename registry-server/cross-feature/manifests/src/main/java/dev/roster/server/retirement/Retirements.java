@@ -158,6 +158,11 @@ public final class Retirements {
                 reasons.isEmpty() ? null : String.join("; ", reasons), rule.restorableUntil());
     }
 
+    /** Checks the name of an account that a manifest declares, and returns the confirmation that it needs. */
+    public Optional<Deletion> checkName(ApplicationName name) {
+        return Onboardings.checkName(store.view(), name);
+    }
+
     /** Describes the deletion of an account alone. Its instances depend on it, since they lose their tokens. */
     public Deletion describeAccount(Caller caller, ApplicationName name) {
         caller.require(Role.ADMIN, AccessScope.of(name.namespace()));

@@ -25,8 +25,9 @@ public sealed class ConfigException extends ReportedException {
 
     /** The namespace has reached its item quota. */
     static ConfigException tooManyItems(NamespaceName namespace, int max) {
-        return new ConfigException(ProblemKind.CONFLICT,
-                "Namespace " + namespace + " has as many items as its quota allows, " + max);
+        String message = "Namespace " + namespace + " has as many items as its quota allows, " + max;
+        return new ConfigException(message, ProblemReport.of(ProblemKind.CONFLICT, message).withViolation("quota",
+                "items", "fewer items, or a higher quota"));
     }
 
     /** The namespace has no secret store of a name. */

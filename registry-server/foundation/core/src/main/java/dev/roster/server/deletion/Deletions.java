@@ -52,6 +52,11 @@ public final class Deletions {
                 .toList();
     }
 
+    /** Describes a step that deletes nothing now, but waits for a confirmation like a deletion. */
+    public static Deletion question(String name, String reason) {
+        return new Deletion(name, List.of(), List.of(), List.of(), reason, null);
+    }
+
     /** Returns whether a deletion needs a confirmation that this thread's caller has not given. */
     public static boolean waits(Deletion deletion) {
         return deletion.needsConfirmation() && !AuditContext.confirmed().contains(deletion.name());
@@ -73,11 +78,15 @@ public final class Deletions {
             throw new ProblemException(report);
         }
         deletions.stream().filter(Deletion::needsConfirmation).forEach(
-                one -> AuditContext.note("confirmed deletion of " + one.name(), one.describeDependents(), ""));
+                one -> AuditContext.note(
+                        (one.removes().isEmpty() ? "confirmed " : "confirmed deletion of ") + one.name(),
+                        one.describeDependents(), ""));
     }
 
     private static String describe(Deletion deletion) {
-        return "Deleting " + deletion.name() + " needs a confirmation that names it, because "
+        return (deletion.removes().isEmpty()
+                ? "This needs the confirmation " + deletion.name()
+                : "Deleting " + deletion.name() + " needs a confirmation that names it") + ", because "
                 + deletion.describeDependents();
     }
 }

@@ -1,9 +1,11 @@
 package dev.roster.server.security;
 
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceSelector;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.ReadView;
@@ -70,6 +72,33 @@ public record ApplicationAccess(ReadView view, ApplicationName name) {
                             && (target.equals(name.name())
                                     || (kind == Kind.ITEMS && held.grant.duty() == null && items.contains(target)));
                 }).toList();
+    }
+
+    /** Returns an application with owners whose name begins this one's, as {@code orders} begins {@code orders-api}. */
+    public Optional<String> ownedPrefix() {
+        return held(view.read(StoredGrants.ALL, Integer.MAX_VALUE).keys().stream()
+                .filter(entry -> StoredGrants.applies(view, entry, name.namespace())).map(StoredGrants::of))
+                .flatMap(held -> held.grant.owned().stream()).filter(other -> name.name().startsWith(other + '-'))
+                .findFirst();
+    }
+
+    /** Rejects a name for a new account that would be mistaken for an item or for another application. */
+    public void checkNewName() {
+        String own = name.name();
+        if (!ApplicationItems.stem(own).equals(own)) {
+            throw new InvalidArgumentException("application", own,
+                    "a name without 'roster.flags.' or 'roster.routing.', which begin the names of items");
+        }
+        if (!ApplicationItems.isApplication(view, name.namespace(), own)) {
+            String known = ApplicationItems.KNOWN_SERVICES + name.namespace() + '/';
+            Stream.concat(Application.names(view, name.namespace()).stream(),
+                    view.read(KeyRange.prefix(known), Integer.MAX_VALUE).keys().stream()
+                            .map(entry -> entry.key().utf8().substring(known.length()).replaceFirst("!.*", "")))
+                    .filter(own::equalsIgnoreCase).findFirst().ifPresent(other -> {
+                        throw new InvalidArgumentException("application", own, "the spelling " + other + ", which "
+                                + name.namespace() + " already has, or a name that differs in more than case");
+                    });
+        }
     }
 
     private static Stream<Held> held(Stream<StoredGrants> all) {

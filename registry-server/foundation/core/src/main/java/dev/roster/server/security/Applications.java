@@ -49,7 +49,7 @@ public final class Applications {
 
     /** Limit (Security): Namespaces and patterns in the request for a pipeline's token. */
     static final int MAX_GRANTED_AT_ONCE = 100;
-    private static final Duration DEFAULT_RENEWABLE = Duration.ofDays(3 * 365);
+    static final Duration DEFAULT_RENEWABLE = Duration.ofDays(3 * 365);
 
     /** The nominal role of an application token; its actual rights come from the application. */
     private static final Role ROLE = Role.APPLICATION;
@@ -123,7 +123,7 @@ public final class Applications {
                 () -> new AccessConflictException("application " + name + " is being changed concurrently, try again"));
     }
 
-    private static void requireKind(@Nullable Application present, boolean pipeline) {
+    static void requireKind(@Nullable Application present, boolean pipeline) {
         if (present != null && present.pipeline() != pipeline) {
             throw new AccessConflictException(present.name() + " is the account of "
                     + (pipeline ? "an application" : "a pipeline") + "; choose another name");
@@ -143,11 +143,7 @@ public final class Applications {
     public Issued issue(Caller caller, ApplicationName name, @Nullable String description, @Nullable Duration ttl,
             boolean secrets, @Nullable Duration renewableFor) {
         caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
-        SecretsRight right = secrets ? SecretsRight.of(Set.of(name.namespace())) : SecretsRight.NONE;
-        // A global admin gives the right to applications as to users and groups, without holding it.
-        if (secrets && !caller.may(Role.ADMIN, AccessScope.EVERYWHERE)) {
-            caller.requireSecrets(name.namespace());
-        }
+        SecretsRight right = secretsOf(caller, name, secrets);
         if (caller.means() == Caller.Means.NONE) {
             throw new AccessConflictException("security is disabled, so no token is needed");
         }
@@ -161,16 +157,29 @@ public final class Applications {
             throw new InvalidArgumentException("renewableFor", renewable, "0 to 3,660 days (P3660D)");
         }
         ReadView view = Outcome.await(store.linearizableView());
-        if (!mayIssue(caller, view, StoredApplication.find(view, name)
-                .orElseThrow(() -> new ApplicationNotFoundException(name)).application())) {
-            throw ForbiddenException
-                    .ofGiving("a token of " + name + " could reach beyond the caller's namespaces; ask a global admin");
-        }
+        requireMayIssue(caller, view, StoredApplication.find(view, name)
+                .orElseThrow(() -> new ApplicationNotFoundException(name)).application());
         Instant now = clock.instant();
         TokenScope scope = new TokenScope(name, Collections.emptySortedMap(),
                 renewable.isZero() ? null : now.plus(renewable), null, null);
         return make(caller.name(), Tokens.checkDescription(description), now,
                 now.plus(Tokens.checkTtl(ttl)), right, scope, List.of());
+    }
+
+    static SecretsRight secretsOf(Caller caller, ApplicationName name, boolean secrets) {
+        // A global admin gives the right to applications as to users and groups, without holding it.
+        if (secrets && !caller.may(Role.ADMIN, AccessScope.EVERYWHERE)) {
+            caller.requireSecrets(name.namespace());
+        }
+        return secrets ? SecretsRight.of(Set.of(name.namespace())) : SecretsRight.NONE;
+    }
+
+    static void requireMayIssue(Caller caller, ReadView view, Application application) {
+        if (!mayIssue(caller, view, application)) {
+            throw ForbiddenException.ofGiving(
+                    "a token of " + application.name()
+                            + " could reach beyond the caller's namespaces; ask a global admin");
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.roster.server.security;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessException.AccessConflictException;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
@@ -15,10 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Blocks people, and sets the rule that says which accounts belong to one. All methods need a global admin.
+ * Blocks people, and sets the rule that says which accounts belong to one. Changes need a global admin.
  * Thread-safe; writes block on the store.
  */
 public final class Blocks {
@@ -45,6 +47,29 @@ public final class Blocks {
         return Slice.of(view, Block.all(view).stream().map(block -> block.forDisplay(view)),
                 block -> block.account().name() + ' ' + block.account().id(),
                 limit, from);
+    }
+
+    /**
+     * Returns the names that a block covers. The admin of a namespace learns only those of the local users who have a
+     * role there, and other callers learn none.
+     */
+    public List<String> names(Caller caller) {
+        ReadView view = store.view();
+        if (caller.rights().highest() != Role.ADMIN || view.count(Block.ALL) == 0) {
+            return List.of();
+        }
+        boolean global = caller.may(Role.ADMIN, AccessScope.EVERYWHERE);
+        BlockIndex index = BlockIndex.read(view);
+        Stream<String> local = view.read(Users.ALL, Integer.MAX_VALUE).keys().stream()
+                .map(entry -> StoredUser.of(entry).user()).filter(user -> index.covers(view, user.name().value()))
+                .filter(user -> global || user.role() != Role.NONE
+                        || StoredGrants.of(view, Grantee.of(user.name())).stream()
+                                .anyMatch(stored -> stored.namespace() instanceof NamespaceName namespace
+                                        && caller.may(Role.ADMIN, AccessScope.of(namespace))))
+                .map(user -> user.name().value());
+        Stream<String> external = Block.all(view).stream().filter(_ -> global)
+                .map(block -> block.forDisplay(view).account().name()).filter(name -> !UserName.isValid(name));
+        return Stream.concat(local, external).distinct().sorted().toList();
     }
 
     /**

@@ -181,9 +181,8 @@ public final class Grants {
                 throw new AccessConflictException("the grants of " + holder + " in namespace " + namespace
                         + " were changed at revision " + revision + ", read it again");
             }
-            if (present == null && !grants.isEmpty() && view.count(holder.grants()) >= MAX_NAMESPACES) {
-                throw new AccessConflictException(holder + " has grants in " + MAX_NAMESPACES
-                        + " namespaces, which is the limit: revoke some, use a group, or give a role everywhere");
+            if (present == null && !grants.isEmpty()) {
+                requireRoom(view, holder);
             }
             // Such an admin would be free of the limits of the pattern.
             if (namespace instanceof NamespaceName name && caller.rights().administerByPattern(name)
@@ -211,6 +210,13 @@ public final class Grants {
                 "the grants of " + holder + " are being changed concurrently, try again"));
     }
 
+    static void requireRoom(ReadView view, Grantee holder) {
+        if (view.count(holder.grants()) >= MAX_NAMESPACES) {
+            throw new AccessConflictException(holder + " has grants in " + MAX_NAMESPACES
+                    + " namespaces, which is the limit: revoke some, use a group, or give a role everywhere");
+        }
+    }
+
     /** Returns whether a namespace has an application, or is named in a grant or in a right to read secrets. */
     public static boolean givesAccess(ReadView view, NamespaceName namespace) {
         return view.count(StoredApplication.all(namespace)) > 0
@@ -227,8 +233,10 @@ public final class Grants {
      *
      * @param holder the grantee
      * @param by a readable reason: a global role, a grant, or an application's implicit rights
+     * @param grant the grant, or only the role if there is none
+     * @param where the namespace or pattern of the grant; null if there is none
      */
-    public record Allowed(Grantee holder, String by) {}
+    public record Allowed(Grantee holder, String by, Grant grant, @Nullable NamespaceSelector where) {}
 
     /**
      * Lists the grantees that have a role in a scope directly; groups are not expanded to their members.
@@ -267,7 +275,8 @@ public final class Grants {
                         .ifPresent(grant -> found.add(new Allowed(stored.holder(),
                                 stored.namespace().equals(namespace)
                                         ? grant.toString()
-                                        : Rights.reason(grant, stored.namespace()))));
+                                        : Rights.reason(grant, stored.namespace()),
+                                grant, stored.namespace())));
             }
         });
         return found;
@@ -275,7 +284,7 @@ public final class Grants {
 
     private static void add(List<Allowed> found, Grantee holder, Role held, Role needed, String where) {
         if (held.includes(needed)) {
-            found.add(new Allowed(holder, held.label() + " " + where));
+            found.add(new Allowed(holder, held.label() + " " + where, new Grant(held), null));
         }
     }
 

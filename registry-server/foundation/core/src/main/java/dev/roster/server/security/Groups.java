@@ -156,10 +156,7 @@ public final class Groups {
                 if (view.find(user).isEmpty()) {
                     throw new UserNotFoundException(joined);
                 }
-                if (StoredGroup.of(view, joined).size() >= MAX_OF_A_USER) {
-                    throw new AccessConflictException(
-                            "user " + joined + " is in " + MAX_OF_A_USER + " groups, which is the limit");
-                }
+                requireRoom(view, joined);
                 compares.add(Compare.exists(user));
                 operations.add(StoredGroup.join(joined, name));
             }
@@ -192,6 +189,13 @@ public final class Groups {
                     .await(store.commit(new Txn(List.of(unchanged(name, present)), operations, List.of())));
             return result.succeeded() ? Optional.of(result.revision().value()) : Optional.empty();
         }).orElseThrow(() -> overtaken(name));
+    }
+
+    static void requireRoom(ReadView view, UserName user) {
+        if (StoredGroup.of(view, user).size() >= MAX_OF_A_USER) {
+            throw new AccessConflictException(
+                    "user " + user + " is in " + MAX_OF_A_USER + " groups, which is the limit");
+        }
     }
 
     private static Compare unchanged(UserName name, @Nullable Group present) {

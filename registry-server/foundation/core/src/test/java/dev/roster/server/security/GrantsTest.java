@@ -287,8 +287,8 @@ class GrantsTest {
         applications.put(ADMIN, ORDERS, null);
 
         assertThat(grants.whoMay(ADMIN, Role.EDITOR, SHOP, item("orders-eu"), 10)).containsExactlyInAnyOrder(
-                new Allowed(Grantee.of(new UserName("root")), "admin everywhere"),
-                new Allowed(EVE, "editor items/orders-*"));
+                new Allowed(Grantee.of(new UserName("root")), "admin everywhere", new Grant(Role.ADMIN), null),
+                new Allowed(EVE, "editor items/orders-*", Grant.parse("editor items/orders-*"), SHOP));
         assertThat(grants.whoMay(ADMIN, Role.READER, SHOP, item("orders"), 10)).extracting(Allowed::holder)
                 .containsExactlyInAnyOrder(Grantee.of(new UserName("root")), Grantee.ofGroup(new UserName("readers")),
                         Grantee.of(ORDERS));

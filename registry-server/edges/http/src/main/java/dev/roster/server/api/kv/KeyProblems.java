@@ -45,7 +45,8 @@ final class KeyProblems implements ProblemMapping<KeyException> {
         return switch (exception) {
             case DuplicateKeyException _ -> ProblemReport.of(ProblemKind.INVALID_ARGUMENT, detail);
             case AnswerTooLargeException _ -> ProblemReport.of(ProblemKind.INVALID_ARGUMENT, detail);
-            case QuotaExceededException _ -> ProblemReport.of(ProblemKind.CONFLICT, detail);
+            case QuotaExceededException e -> ProblemReport.of(ProblemKind.CONFLICT, detail).withViolation("quota",
+                    e.quota(), "fewer or smaller keys, or a higher quota");
             case NotLeaderException _ -> ProblemReport.of(ProblemKind.CONFLICT, detail);
             case TooManyWatchesException _ ->
                 ProblemReport.of(ProblemKind.OVERLOADED, detail).withRetryAfter(RETRY_AFTER);

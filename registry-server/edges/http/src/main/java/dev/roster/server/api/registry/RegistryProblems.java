@@ -42,7 +42,8 @@ final class RegistryProblems implements ProblemMapping<RegistryException> {
             case NamespaceFullException e ->
                 ProblemReport.of(ProblemKind.CONFLICT, "Namespace " + e.namespace() + " has " + e.maxInstances()
                         + " instances, which is the limit set by its quota and roster.registry.max-instances-per-namespace"
-                        + " (by default it follows the heap)");
+                        + " (by default it follows the heap)")
+                        .withViolation("quota", "instances", "fewer instances, or a higher quota");
             case InstanceServingException _,ServiceInUseException _ -> ProblemReport.of(ProblemKind.CONFLICT,
                     String.valueOf(exception.getMessage()));
             case TooManyHostsException e ->

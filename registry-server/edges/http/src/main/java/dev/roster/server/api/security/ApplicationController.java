@@ -6,8 +6,11 @@ import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.ApplicationTokenRequest;
 import dev.roster.api.security.IssuedToken;
+import dev.roster.api.security.OnboardingRequest;
+import dev.roster.api.security.OnboardingResult;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.retirement.Onboardings;
 import dev.roster.server.retirement.Retirements;
 import dev.roster.server.security.ApplicationName;
 import dev.roster.server.security.Applications;
@@ -45,10 +48,13 @@ final class ApplicationController {
     private static final String ALL = "/api/v1/namespaces/{namespace}/applications";
 
     private final Applications applications;
+    private final Onboardings onboardings;
     private final Retirements retirements;
     private final ReadFence fence;
 
-    ApplicationController(Applications applications, Retirements retirements, ReadFence fence) {
+    ApplicationController(Applications applications, Onboardings onboardings, Retirements retirements,
+            ReadFence fence) {
+        this.onboardings = onboardings;
         this.applications = applications;
         this.retirements = retirements;
         this.fence = fence;
@@ -68,13 +74,26 @@ final class ApplicationController {
 
     @PutMapping(ALL + "/{application}")
     @RequiresRole(Role.ADMIN)
+    @Confirmable
     @Audited("application.put")
     Application put(Caller caller, @PathVariable String namespace, @PathVariable String application,
             @RequestBody ApplicationRequest request, HttpServletResponse response) {
-        dev.roster.server.security.Application changed = applications.put(caller, name(namespace, application),
+        dev.roster.server.security.Application changed = onboardings.put(caller, name(namespace, application),
                 request.profiles());
         RevisionHeader.set(response, changed.revision());
         return application(changed);
+    }
+
+    @PostMapping("/api/v1/applications/{application}/onboarding")
+    @RequiresRole(value = Role.ADMIN, anywhere = true)
+    @Confirmable
+    @Audited("application.onboard")
+    OnboardingResult onboard(Caller caller, @PathVariable String application, @RequestBody OnboardingRequest request,
+            HttpServletResponse response) {
+        AuditContext.addToTarget("namespaces", request.namespaces());
+        OnboardingResult result = onboardings.setUp(caller, application, request);
+        RevisionHeader.set(response, fence.await(false, 0));
+        return result;
     }
 
     @DeleteMapping(ALL + "/{application}")

@@ -28,6 +28,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -121,7 +122,9 @@ final class GrantController {
         List<Allowed> found = grants.whoMay(caller, needed, where, new AccessScope(where, things, name), MAX_REPORTED);
         return new AccessReport(namespace, WireSecurity.role(needed), WireGrants.kind(things), name,
                 found.stream().limit(MAX_REPORTED)
-                        .map(one -> new AccessReport.Holder(one.holder().toString(), one.by())).toList(),
+                        .map(one -> new AccessReport.Holder(one.holder().toString(), one.by(),
+                                WireGrants.grant(one.grant()), Objects.toString(one.where(), null)))
+                        .toList(),
                 found.size() > MAX_REPORTED);
     }
 

@@ -4,6 +4,7 @@ import dev.roster.api.Page;
 import dev.roster.api.security.Account;
 import dev.roster.api.security.Block;
 import dev.roster.api.security.BlockRequest;
+import dev.roster.api.security.BlockedNames;
 import dev.roster.api.security.ConsoleSessionInfo;
 import dev.roster.api.security.SamePersonRule;
 import dev.roster.server.feed.ReadFence;
@@ -88,6 +89,13 @@ final class PeopleController {
         fence.await(options.linearizable(), options.minRevision());
         return page(blocks.list(caller, query.limit(), WireSecurity.position(query)), PeopleController::block,
                 response);
+    }
+
+    @GetMapping("/blocked-names")
+    @RequiresRole(Role.NONE)
+    BlockedNames blockedNames(Caller caller, ReadOptions options, HttpServletResponse response) {
+        RevisionHeader.set(response, fence.await(options.linearizable(), options.minRevision()));
+        return new BlockedNames(blocks.names(caller));
     }
 
     @PutMapping("/blocks/{account}")
