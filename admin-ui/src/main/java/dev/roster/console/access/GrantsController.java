@@ -74,7 +74,7 @@ class GrantsController {
                 .ask(ApiCall.get("/namespaces/{ns}/access", ns).query("role", role.name().toLowerCase(Locale.ROOT))
                         .query("kind", kind == null ? null : kind.name().toLowerCase(Locale.ROOT))
                         .query("name", question.grant().name()), AccessReport.class);
-        model.addAttribute("reasons", report.holders().stream().map(Reason::of).toList());
+        model.addAttribute("reasons", report.holders());
         model.addAttribute("more", report.more());
         return "console/access/who";
     }
@@ -113,15 +113,23 @@ class GrantsController {
         return page(ns, null, api, model);
     }
 
+    /** @param revoke the position of the shown grant whose revocation is to be confirmed; negative for all */
     @GetMapping("/{holder}")
     String holder(@PathVariable String ns, @PathVariable String holder, @RequestParam(defaultValue = "") String pattern,
-            Rights rights, Api api, Model model) {
+            @RequestParam(required = false) @Nullable Integer revoke, @RequestParam(defaultValue = "0") long revision,
+            Rights rights, Api api, Model model, RedirectAttributes redirect) {
         rights.require(Permission.ADMINISTER, ns);
-        model.addAttribute("holder", holder);
-        model.addAttribute("held", Held.find(api, where(ns, pattern), holder));
-        model.addAttribute("pattern", pattern.isBlank() ? null : pattern);
-        model.addAttribute("form", GrantForm.to(holder));
-        return "console/access/holder";
+        Held held = Held.find(api, where(ns, pattern), holder);
+        model.addAttribute("holder", holder).addAttribute("held", held).addAttribute("form", GrantForm.to(holder))
+                .addAttribute("pattern", pattern.isBlank() ? null : pattern);
+        if (revoke == null) {
+            return "console/access/holder";
+        }
+        if (held.revision() != revision || held.grants().isEmpty() || revoke >= held.shown().size()) {
+            return overtaken(ns, where(ns, pattern), holder, redirect);
+        }
+        model.addAttribute("one", revoke < 0 ? null : held.shown().get(revoke));
+        return "console/access/grant-revoke";
     }
 
     /** Takes one of the grants away that the page has shown, or all. */

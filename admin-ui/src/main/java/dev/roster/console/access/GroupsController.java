@@ -69,79 +69,56 @@ class GroupsController {
         return page(api, null, model);
     }
 
+    /** @param delete whether the deletion is to be confirmed */
     @GetMapping("/{name}")
-    String group(@PathVariable String name, Rights rights, Api api, Model model, HttpServletResponse response) {
+    String group(@PathVariable String name, @RequestParam(defaultValue = "false") boolean delete, Rights rights,
+            Api api,
+            Model model, HttpServletResponse response) {
         rights.requireEverywhere(Permission.ADMINISTER);
-        return page("console/access/group", name, api, model, response);
+        Group group = find(api, name).orElse(null);
+        model.addAttribute("name", name);
+        if (group == null) {
+            response.setStatus(404);
+            return "console/access/group-gone";
+        }
+        model.asMap().putIfAbsent("choice", SecretsChoice.of(group.secrets(), group.secretNamespaces()));
+        model.addAttribute("group", group).addAttribute("granted", api
+                .list(ApiCall.get("/grants/{holder}", "group:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
+        return delete ? "console/access/group-delete" : "console/access/group";
     }
 
-    /** The members are those that the form shows, so a group that others have changed meanwhile stays as they left it. */
+    /** Changes role and members, or the secret access. A group that others have changed meanwhile stays as they left it. */
     @PostMapping("/{name}")
-    String change(@PathVariable String name, @RequestParam Role role, @RequestParam(defaultValue = "") String members,
-            @RequestParam long revision, Api api, Model model, HttpServletResponse response,
-            RedirectAttributes redirect) {
-        redirect.addAttribute("name", name);
+    String change(@PathVariable String name, @RequestParam long revision,
+            @RequestParam(required = false) @Nullable Role role, @RequestParam(defaultValue = "") String members,
+            @RequestParam(required = false) @Nullable Scope secrets, @RequestParam(defaultValue = "") String namespaces,
+            Rights rights, Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
+        SecretsChoice choice = secrets == null ? null : new SecretsChoice(secrets, namespaces.strip());
+        Flaw flaw = choice == null ? null : choice.flaw();
         try {
-            api.tell(ApiCall.put("/groups/{group}", name).body(new GroupRequest(role, Names.in(members), revision)));
-            Flash.done(redirect, "groups.changed", name);
+            if (flaw == null) {
+                api.tell(ApiCall.put("/groups/{group}", name).body(choice == null
+                        ? new GroupRequest(role, Names.in(members), revision)
+                        : new GroupRequest(null, null, revision, choice.everywhere(), choice.names())));
+                Flash.done(redirect, choice == null ? "groups.changed" : "users.secrets-changed", name);
+                return LIST + "/{name}";
+            }
         } catch (RefusedException e) {
             if (e.is("conflict") && find(api, name).filter(group -> group.revision() == revision).isEmpty()) {
                 Flash.problem(redirect, "access.overtaken");
-            } else {
-                model.addAttribute("flaw", flaw(e, name)).addAttribute("typed", members).addAttribute("chosen", role);
-                response.setStatus(400);
-                return page("console/access/group", name, api, model, response);
+                return LIST + "/{name}";
             }
+            flaw = choice == null ? flaw(e, name) : Flaw.of(e, SecretsChoice.FIELD);
         }
-        return "redirect:/console/groups/{name}";
-    }
-
-    @PostMapping("/{name}/secrets")
-    String changeSecrets(@PathVariable String name, @RequestParam Scope secrets,
-            @RequestParam(defaultValue = "") String namespaces, @RequestParam long revision, Api api, Model model,
-            HttpServletResponse response, RedirectAttributes redirect) {
-        SecretsChoice choice = new SecretsChoice(secrets, namespaces.strip());
-        Flaw flaw = choice.flaw();
-        try {
-            if (flaw == null) {
-                api.tell(ApiCall.put("/groups/{group}", name)
-                        .body(new GroupRequest(null, null, revision, choice.everywhere(), choice.names())));
-                Flash.done(redirect, "users.secrets-changed", name);
-            }
-        } catch (RefusedException e) {
-            if (e.is("conflict")) {
-                Flash.problem(redirect, "access.overtaken");
-            } else if (e.is("invalid-argument")) {
-                flaw = Flaw.of(e, SecretsChoice.FIELD);
-            } else {
-                throw e;
-            }
-        }
-        if (flaw != null) {
-            response.setStatus(400);
-            model.addAttribute("choice", choice).addAttribute("secretsFlaw", flaw);
-            return page("console/access/group", name, api, model, response);
-        }
-        redirect.addAttribute("name", name);
-        return "redirect:/console/groups/{name}";
-    }
-
-    @GetMapping("/{name}/delete")
-    String confirmDeletion(@PathVariable String name, Rights rights, Api api, Model model,
-            HttpServletResponse response) {
-        rights.requireEverywhere(Permission.ADMINISTER);
-        return page("console/access/group-delete", name, api, model, response);
+        response.setStatus(400);
+        model.addAttribute(choice == null ? "flaw" : "secretsFlaw", flaw).addAttribute("choice", choice)
+                .addAttribute("typed", members).addAttribute("chosen", role);
+        return group(name, false, rights, api, model, response);
     }
 
     @PostMapping("/{name}/delete")
     String delete(@PathVariable String name, Api api, RedirectAttributes redirect) {
-        try {
-            api.tell(ApiCall.delete("/groups/{group}", name));
-        } catch (RefusedException e) {
-            if (!e.is("holder-not-found")) {
-                throw e;
-            }
-        }
+        api.tellUnlessGone(ApiCall.delete("/groups/{group}", name), "holder-not-found");
         Flash.done(redirect, "groups.deleted", name);
         return LIST;
     }
@@ -153,21 +130,7 @@ class GroupsController {
         return "console/access/groups";
     }
 
-    private static String page(String view, String name, Api api, Model model, HttpServletResponse response) {
-        model.addAttribute("name", name);
-        Optional<Group> found = find(api, name);
-        if (found.isEmpty()) {
-            response.setStatus(404);
-            return "console/access/group-gone";
-        }
-        model.addAttribute("group", found.get());
-        model.asMap().putIfAbsent("choice", SecretsChoice.of(found.get().secrets(), found.get().secretNamespaces()));
-        model.addAttribute("granted", api
-                .list(ApiCall.get("/grants/{holder}", "group:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
-        return view;
-    }
-
-    static Optional<Group> find(Api api, String name) {
+    private static Optional<Group> find(Api api, String name) {
         return api.all(ApiCall.get("/groups"), Group.class).filter(group -> group.name().equals(name)).findFirst();
     }
 

@@ -5,7 +5,6 @@ import dev.roster.api.security.GrantsRequest;
 import dev.roster.api.security.HolderGrants;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
-import dev.roster.console.gateway.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -19,16 +18,10 @@ import java.util.Objects;
 record Held(List<Grant> grants, long revision) {
 
     static Held find(Api api, String namespace, String holder) {
-        try {
-            HolderGrants present = api.ask(ApiCall.get("/namespaces/{ns}/grants/{holder}", namespace, holder),
-                    HolderGrants.class);
-            return new Held(present.grants(), present.revision());
-        } catch (RefusedException e) {
-            if (!e.is("holder-not-found")) {
-                throw e;
-            }
-            return new Held(List.of(), 0);
-        }
+        return api
+                .find(ApiCall.get("/namespaces/{ns}/grants/{holder}", namespace, holder), HolderGrants.class,
+                        "holder-not-found")
+                .map(present -> new Held(present.grants(), present.revision())).orElse(new Held(List.of(), 0));
     }
 
     /** Replaces the grants of a revision; rejected with {@code conflict} if they have changed since. */

@@ -1,27 +1,28 @@
 package dev.roster.console.access;
 
-import dev.roster.api.config.ConfigSummary;
-import dev.roster.api.security.Application;
-import dev.roster.api.security.Grant;
-import dev.roster.api.security.HolderGrants;
+import dev.roster.api.security.OnboardingRequest;
+import dev.roster.api.security.OnboardingResult;
 import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.ConfirmationNeededException;
 import dev.roster.console.gateway.Gateway;
-import dev.roster.console.layout.Environments;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -33,6 +34,8 @@ class OnboardingController {
     private static final String VIEW = "console/access/onboarding";
     /** Namespaces with a checkbox; others are typed. */
     private static final int OFFERED = 12;
+    /** The server judges a name only if it can be a path segment. */
+    private static final Pattern SEGMENT = Pattern.compile("\\w[\\w.-]{0,299}");
 
     private final Gateway gateway;
 
@@ -43,84 +46,57 @@ class OnboardingController {
     /** A link may fill in the name and the environments, but not who gets access. */
     @GetMapping
     String form(@RequestParam(defaultValue = "") String name, @RequestParam(defaultValue = "") String environments,
-            Rights rights, Model model) {
-        show(new OnboardingForm(name, Names.in(environments), "", List.of(), false, List.of(), false), rights, model);
+            @ModelAttribute(name = "shell", binding = false) Shell shell, Rights rights, Model model) {
+        show(name, Names.in(environments), shell, rights, model);
         return VIEW;
     }
 
-    /** Responds without a redirect, because the tokens and outcomes would not fit into a cookie. */
+    /** Responds without a redirect, because the tokens would not fit into a cookie. */
     @PostMapping
     String create(@RequestParam MultiValueMap<String, String> fields, @RequestParam(defaultValue = "") String password,
-            ConsoleUser user, Rights rights, Api api, Model model, HttpServletResponse response) {
-        Environments known = shell(model).environments();
-        OnboardingForm form = OnboardingForm.of(fields, known);
-        show(form, rights, model);
-        Api tokenIssuer = user.tokenId() == null ? api : gateway.api(user.name(), password);
-        Onboarding onboarding = new Onboarding(form, rights, api, user.token() == null ? null : tokenIssuer);
-        Optional<Flaw> flaw = (form.name() + '-').startsWith("application-")
-                ? Optional.of(Flaw.of("name", "onboarding.flaw.shared"))
-                : onboarding.check();
-        if (flaw.isEmpty() && !form.name().equals(fields.getFirst("takeOver"))) {
-            flaw = form.environments().stream().flatMap(ns -> formerOwner(api, ns, form.name()).stream()).findFirst()
-                    .map(owner -> new Flaw("name", "onboarding.flaw.takes-over", owner));
-            model.addAttribute("takesOver", flaw.isPresent());
-        } else if (flaw.isEmpty()) {
-            model.addAttribute("takesOver", true).addAttribute("tookOver", true);
-        }
-        String missing = form.environments().stream().filter(ns -> known.find(ns).isEmpty())
-                .collect(Collectors.joining(", "));
-        boolean creates = missing.equals(fields.getFirst("create"));
-        if (flaw.isEmpty() && !missing.isEmpty() && !creates) {
-            flaw = Optional.of(new Flaw("others", "onboarding.flaw.missing", missing));
-        }
-        model.addAttribute("missing", missing).addAttribute("creates", creates);
-        if (flaw.isPresent()) {
-            response.setStatus(400);
-            model.addAttribute("flaw", flaw.get());
+            @ModelAttribute(name = "shell", binding = false) Shell shell, ConsoleUser user, Rights rights, Api api,
+            Model model, HttpServletResponse response) {
+        UnaryOperator<String> text = field -> String.join(" ", fields.getOrDefault(field, List.of())).strip();
+        String name = text.apply("application");
+        List<String> environments = shell.environments()
+                .inOrder(Names.in(text.apply("environments") + " " + text.apply("namespaces")));
+        show(name, environments, shell, rights, model);
+        OnboardingRequest form = new OnboardingRequest(environments, Forms.textOrNull(text.apply("team")),
+                Names.in(text.apply("members")), fields.containsKey("onCall"), Names.in(text.apply("profiles")),
+                fields.containsKey("secrets"));
+        model.addAttribute("form", form).addAttribute("confirmed", fields.getOrDefault("confirmDeletion", List.of()));
+        response.setStatus(400);
+        if (!SEGMENT.matcher(name).matches()) {
+            model.addAttribute("flaw", Flaw.of("application", "onboarding.flaw.name"));
             return VIEW;
         }
-        List<Onboarding.Step> group = onboarding.createGroup();
-        List<Onboarding.Result> results = form.environments().stream()
-                .map(ns -> onboarding.createIn(ns, allDone(group))).toList();
-        model.addAttribute("group", group).addAttribute("results", results);
-        model.addAttribute("complete", results.stream().allMatch(result -> allDone(result.steps())));
+        try {
+            // A session creates no token that lives longer than itself; the password does.
+            Api issuer = user.tokenId() == null ? api : gateway.api(user.name(), password);
+            model.addAttribute("result", issuer
+                    .ask(ApiCall.post("/applications/{name}/onboarding", name).body(form), OnboardingResult.class));
+            response.setStatus(200);
+        } catch (ConfirmationNeededException e) {
+            model.addAttribute("questions", e.problem().violations());
+        } catch (RefusedException e) {
+            if (e.status() == 400 || (user.tokenId() != null && (e.status() == 401 || e.status() == 429))) {
+                model.addAttribute("flaw", TokenForm.flaw(e));
+            } else {
+                Forms.showRefusal(e, model, response);
+            }
+        }
         return VIEW;
     }
 
-    /** Returns the application whose owners would lose items, which count as its profiles until this one exists. */
-    private static Optional<String> formerOwner(Api api, String ns, String name) {
-        if (!name.contains("-")) {
-            return Optional.empty();
-        }
-        return api.all(ApiCall.get("/namespaces/{ns}/grants", ns), HolderGrants.class)
-                .flatMap(held -> held.grants().stream())
-                .filter(grant -> grant.kind() == Grant.Kind.OWNER && name.startsWith(grant.name() + '-')).findFirst()
-                .map(Grant::name)
-                .filter(_ -> api.all(ApiCall.get("/namespaces/{ns}/applications", ns), Application.class)
-                        .noneMatch(one -> one.name().equals(name))
-                        && api.all(ApiCall.get("/namespaces/{ns}/configs", ns).query("prefix", name),
-                                ConfigSummary.class)
-                                .anyMatch(item -> (item.name() + '-').startsWith(name + '-')));
-    }
-
-    private static boolean allDone(List<Onboarding.Step> steps) {
-        return steps.stream().allMatch(Onboarding.Step::isDone);
-    }
-
-    private static Shell shell(Model model) {
-        return (Shell) Objects.requireNonNull(model.getAttribute("shell"));
-    }
-
-    private static void show(OnboardingForm form, Rights rights, Model model) {
-        Shell shell = shell(model);
+    private static void show(String name, List<String> chosen, Shell shell, Rights rights, Model model) {
         String here = shell.namespace();
         if (!rights.mayAnywhere(Permission.ADMINISTER)) {
             rights.require(Permission.ADMINISTER, here);
         }
         List<String> offered = Stream.concat(Stream.of(here), shell.environments().nearest(here).stream())
                 .filter(ns -> rights.may(Permission.ADMINISTER, ns)).limit(OFFERED).toList();
-        model.addAttribute("form", form).addAttribute("offered", shell.environments().inOrder(offered));
-        model.addAttribute("others",
-                form.environments().stream().filter(ns -> !offered.contains(ns)).collect(Collectors.joining(", ")));
+        model.addAttribute("name", name).addAttribute("chosen", chosen)
+                .addAttribute("offered", shell.environments().inOrder(offered)).addAttribute("others",
+                        chosen.stream().filter(ns -> !offered.contains(ns)).collect(Collectors.joining(", ")));
     }
 }

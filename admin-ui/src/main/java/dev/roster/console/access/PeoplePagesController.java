@@ -14,6 +14,7 @@ import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Slice;
 import dev.roster.console.session.Rights;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,6 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -65,40 +65,40 @@ class PeoplePagesController {
         return "console/access/sessions";
     }
 
+    /** @param ask {@code block} or {@code delete}, if that is to be confirmed */
     @GetMapping("/account")
-    String account(@RequestParam String name, Api api, Model model) {
-        model.addAttribute("account", read(name, api)).addAttribute("sessions",
-                api.all(ApiCall.get("/console-sessions").query("user", name.strip()), ConsoleSessionInfo.class)
-                        .toList());
-        IssuedTokens.show(api, name, model);
-        return "console/access/account";
-    }
-
-    @GetMapping("/block")
-    String confirmBlock(@RequestParam String name, Api api, Model model, HttpServletResponse response) {
+    String account(@RequestParam String name, @RequestParam(defaultValue = "") String ask, Api api, Model model,
+            HttpServletResponse response) {
         try {
-            model.addAttribute("account", read(name, api));
-            IssuedTokens.show(api, name, model);
-            return "console/access/account-block";
+            model.addAttribute("account", api.ask(ApiCall.get("/accounts/{account}", name.strip()), Account.class));
         } catch (RefusedException e) {
+            if (!ask.equals("block")) {
+                throw e;
+            }
+            // The name was typed beside the list of blocks.
             model.addAttribute("flaw", Flaw.said("name", e)).addAttribute("name", name);
             response.setStatus(e.status());
             return blocks(null, api, model);
         }
+        model.addAttribute("sessions",
+                api.all(ApiCall.get("/console-sessions").query("user", name.strip()), ConsoleSessionInfo.class)
+                        .toList());
+        IssuedTokens.show(api, name, model);
+        return "console/access/account" + (ask.equals("block") || ask.equals("delete") ? "-" + ask : "");
     }
 
     @PostMapping("/block")
     String block(@RequestParam String name, @RequestParam(defaultValue = "") String reason, Api api, Model model,
-            HttpServletResponse response, RedirectAttributes redirect) {
+            HttpServletResponse response, WayBack back, RedirectAttributes redirect) {
         try {
             api.tell(ApiCall.put("/blocks/{account}", name).body(new BlockRequest(Forms.textOrNull(reason))));
         } catch (RefusedException e) {
             model.addAttribute("flaw", Flaw.said("reason", e)).addAttribute("reason", reason);
             response.setStatus(e.status());
-            return confirmBlock(name, api, model, response);
+            return account(name, "block", api, model, response);
         }
         Flash.done(redirect, "people.block.done", name);
-        return toAccount(name);
+        return back.or(pageOf(name));
     }
 
     /** Leads to the list: the user of a block may have been deleted, and then has no page. */
@@ -109,13 +109,6 @@ class PeoplePagesController {
         return "redirect:" + ROOT + "/blocked";
     }
 
-    @GetMapping("/delete")
-    String confirmDeletion(@RequestParam String name, Api api, Model model) {
-        model.addAttribute("account", read(name, api));
-        IssuedTokens.show(api, name, model);
-        return "console/access/account-delete";
-    }
-
     @PostMapping("/delete")
     String delete(@RequestParam String name, Api api, RedirectAttributes redirect) {
         String next = IssuedTokens.afterRemoval(api, name, "redirect:" + ROOT, redirect);
@@ -124,26 +117,19 @@ class PeoplePagesController {
         return next;
     }
 
-    /** @param name the account whose page has the form, empty for the list of all sessions */
-    @PostMapping("/sessions/{id}/end")
-    String endSession(@PathVariable String id, @RequestParam(defaultValue = "") String name, Api api,
-            RedirectAttributes redirect) {
-        try {
-            api.tell(ApiCall.delete("/console-sessions/{consoleSession}", id));
-        } catch (RefusedException e) {
-            if (!e.is("session-not-found")) {
-                throw e;
-            }
-        }
-        Flash.done(redirect, "people.end.done");
-        return name.isEmpty() ? "redirect:" + ROOT + "/sessions" : toAccount(name);
-    }
-
+    /**
+     * @param id empty for all sessions of the account
+     * @param name the account whose page has the form, empty for the list of all sessions
+     */
     @PostMapping("/sessions/end")
-    String endSessions(@RequestParam String name, Api api, RedirectAttributes redirect) {
-        api.tell(ApiCall.delete("/accounts/{account}/console-sessions", name));
-        Flash.done(redirect, "people.end-all.done", name);
-        return toAccount(name);
+    String endSessions(@RequestParam(defaultValue = "") String id, @RequestParam(defaultValue = "") String name,
+            Api api,
+            RedirectAttributes redirect) {
+        api.tellUnlessGone(id.isEmpty()
+                ? ApiCall.delete("/accounts/{account}/console-sessions", name)
+                : ApiCall.delete("/console-sessions/{consoleSession}", id), "session-not-found");
+        Flash.done(redirect, id.isEmpty() ? "people.end-all.done" : "people.end.done", name);
+        return "redirect:" + (name.isEmpty() ? ROOT + "/sessions" : pageOf(name));
     }
 
     @GetMapping("/same-person")
@@ -178,16 +164,12 @@ class PeoplePagesController {
         return "console/access/same-person";
     }
 
-    private static Account read(String name, Api api) {
-        return api.ask(ApiCall.get("/accounts/{account}", name.strip()), Account.class);
-    }
-
     private static void addPage(ApiCall call, Class<?> type, @Nullable String cursor, Api api, Model model) {
         model.addAttribute("page", api.list(call.query("limit", Slice.ROWS).query("cursor", cursor), type))
                 .addAttribute("first", cursor == null);
     }
 
-    private static String toAccount(String name) {
-        return "redirect:" + new Address(ROOT + "/account", Map.of("name", name));
+    private static String pageOf(String name) {
+        return new Address(ROOT + "/account", Map.of("name", name)).toString();
     }
 }

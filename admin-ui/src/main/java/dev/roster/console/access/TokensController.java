@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -121,22 +122,20 @@ class TokensController {
     }
 
     @GetMapping("/{id}/revoke")
-    String confirmRevocation(@PathVariable String id, @RequestParam(defaultValue = "") String description,
-            Model model) {
-        model.addAttribute("id", id);
-        model.addAttribute("description", description);
+    String confirmRevocation(@PathVariable String id, Api api, Model model, WayBack back, RedirectAttributes redirect) {
+        Optional<Token> token = api.all(ApiCall.get("/tokens"), Token.class).filter(one -> one.id().equals(id))
+                .findFirst();
+        if (token.isEmpty()) {
+            Flash.problem(redirect, "tokens.gone");
+            return back.or("/console/tokens");
+        }
+        model.addAttribute("token", token.get());
         return "console/access/token-revoke";
     }
 
     @PostMapping("/{id}/revoke")
     String revoke(@PathVariable String id, Api api, WayBack back, RedirectAttributes redirect) {
-        try {
-            api.tell(ApiCall.delete("/tokens/{id}", id));
-        } catch (RefusedException e) {
-            if (!e.is("token-not-found")) {
-                throw e;
-            }
-        }
+        api.tellUnlessGone(ApiCall.delete("/tokens/{id}", id), "token-not-found");
         Flash.done(redirect, "tokens.revoked");
         return back.or("/console/tokens");
     }

@@ -30,7 +30,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class UsersController {
     private static final String LIST = "redirect:/console/users";
     private static final String USER = "redirect:/console/users/{name}";
-    private static final String USER_VIEW = "console/access/user";
     private static final int PAGE_SIZE = 100;
 
     @ModelAttribute("roles")
@@ -67,45 +66,54 @@ class UsersController {
         return LIST;
     }
 
+    /** @param delete whether the deletion is to be confirmed */
     @GetMapping("/{name}")
-    String user(@PathVariable String name, Rights rights, Api api, Model model,
-            HttpServletResponse response) {
+    String user(@PathVariable String name, @RequestParam(defaultValue = "false") boolean delete, Rights rights, Api api,
+            Model model, HttpServletResponse response) {
         rights.requireEverywhere(Permission.ADMINISTER);
-        return userPage(name, api, model, response);
-    }
-
-    @PostMapping("/{name}/role")
-    String changeRole(@PathVariable String name, @RequestParam Role role, Api api, Model model,
-            HttpServletResponse response, RedirectAttributes redirect) {
-        return changed(name, new UserRequest(role, null), "users.role-changed", api, model, response, redirect);
-    }
-
-    @PostMapping("/{name}/password")
-    String changePassword(@PathVariable String name, @RequestParam String password, Api api, Model model,
-            HttpServletResponse response, RedirectAttributes redirect) {
-        return changed(name, new UserRequest(null, password), "users.password-changed", api, model, response,
-                redirect);
-    }
-
-    @PostMapping("/{name}/secrets")
-    String changeSecrets(@PathVariable String name, @RequestParam Scope secrets,
-            @RequestParam(defaultValue = "") String namespaces, Api api, Model model,
-            HttpServletResponse response, RedirectAttributes redirect) {
-        SecretsChoice choice = new SecretsChoice(secrets, namespaces.strip());
-        model.addAttribute("choice", choice);
-        Flaw flaw = choice.flaw();
-        if (flaw != null) {
-            return rejected(flaw, name, api, model, response);
+        User user = find(api, name).orElse(null);
+        model.addAttribute("name", name);
+        if (user == null) {
+            response.setStatus(404);
+            return "console/access/user-gone";
         }
-        UserRequest request = new UserRequest(null, null, choice.everywhere(), choice.names());
-        return changed(name, request, "users.secrets-changed", api, model, response, redirect);
+        model.asMap().putIfAbsent("choice", SecretsChoice.of(user.secrets(), user.secretNamespaces()));
+        model.addAttribute("subject", user).addAttribute("granted", api
+                .list(ApiCall.get("/grants/{holder}", "user:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
+        model.addAttribute("groups",
+                api.all(ApiCall.get("/groups"), Group.class).filter(group -> group.members().contains(name)).toList());
+        IssuedTokens.show(api, name, model);
+        return delete ? "console/access/user-delete" : "console/access/user";
     }
 
-    @GetMapping("/{name}/delete")
-    String confirmDeletion(@PathVariable String name, Rights rights, Api api, Model model,
-            HttpServletResponse response) {
-        rights.requireEverywhere(Permission.ADMINISTER);
-        return page("console/access/user-delete", name, api, model, response);
+    /** As in the API, what a form leaves out stays as it is. */
+    @PostMapping("/{name}")
+    String change(@PathVariable String name, @RequestParam(required = false) @Nullable Role role,
+            @RequestParam(required = false) @Nullable String password,
+            @RequestParam(required = false) @Nullable Scope secrets, @RequestParam(defaultValue = "") String namespaces,
+            Rights rights, Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
+        SecretsChoice choice = secrets == null ? null : new SecretsChoice(secrets, namespaces.strip());
+        Flaw flaw = choice == null ? null : choice.flaw();
+        try {
+            if (flaw == null) {
+                api.tell(ApiCall.put("/users/{name}", name).body(choice == null
+                        ? new UserRequest(role, password)
+                        : new UserRequest(role, password, choice.everywhere(), choice.names())));
+                Flash.done(redirect, password != null
+                        ? "users.password-changed"
+                        : role != null ? "users.role-changed" : "users.secrets-changed", name);
+                return USER;
+            }
+        } catch (RefusedException e) {
+            if (e.is("conflict")) {
+                Flash.problem(redirect, "users.last-admin");
+                return USER;
+            }
+            flaw = Flaw.of(e, "password");
+        }
+        response.setStatus(400);
+        return user(name, false, rights, api, model.addAttribute("flaw", flaw).addAttribute("choice", choice),
+                response);
     }
 
     @PostMapping("/{name}/delete")
@@ -134,38 +142,6 @@ class UsersController {
         return "console/access/users";
     }
 
-    private static String page(String view, String name, Api api, Model model, HttpServletResponse response) {
-        model.addAttribute("name", name);
-        Optional<User> found = find(api, name);
-        if (found.isEmpty()) {
-            response.setStatus(404);
-            return "console/access/user-gone";
-        }
-        model.addAttribute("subject", found.get());
-        IssuedTokens.show(api, name, model);
-        if (!model.containsAttribute("choice")) {
-            model.addAttribute("choice", SecretsChoice.of(found.get().secrets(), found.get().secretNamespaces()));
-        }
-        return view;
-    }
-
-    private static String userPage(String name, Api api, Model model, HttpServletResponse response) {
-        String view = page(USER_VIEW, name, api, model, response);
-        if (view.equals(USER_VIEW)) {
-            model.addAttribute("granted", api.list(
-                    ApiCall.get("/grants/{holder}", "user:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
-            model.addAttribute("groups",
-                    api.all(ApiCall.get("/groups"), Group.class).filter(group -> group.members().contains(name))
-                            .toList());
-        }
-        return view;
-    }
-
-    private static String rejected(Flaw flaw, String name, Api api, Model model, HttpServletResponse response) {
-        response.setStatus(400);
-        return userPage(name, api, model.addAttribute("flaw", flaw), response);
-    }
-
     private static String refused(Flaw flaw, String name, Role role, Api api, Model model,
             HttpServletResponse response) {
         response.setStatus(400);
@@ -173,24 +149,6 @@ class UsersController {
         model.addAttribute("name", name);
         model.addAttribute("role", role);
         return page(api, null, model);
-    }
-
-    private static String changed(String name, UserRequest request, String message, Api api, Model model,
-            HttpServletResponse response, RedirectAttributes redirect) {
-        redirect.addAttribute("name", name);
-        try {
-            api.tell(ApiCall.put("/users/{name}", name).body(request));
-            Flash.done(redirect, message, name);
-        } catch (RefusedException e) {
-            if (e.is("conflict")) {
-                Flash.problem(redirect, "users.last-admin");
-            } else if (e.is("invalid-argument")) {
-                return rejected(Flaw.of(e, "password"), name, api, model, response);
-            } else {
-                throw e;
-            }
-        }
-        return USER;
     }
 
     private static Optional<User> find(Api api, String name) {

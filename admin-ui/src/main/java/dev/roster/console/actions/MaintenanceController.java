@@ -110,6 +110,8 @@ class MaintenanceController {
             response.setStatus(400);
         } else if (!hosts.isEmpty() && hosts.size() <= MAX_HOSTS) {
             try {
+                // The previews reject a wrong host or a missing right before the first write.
+                chosen.forEach(one -> ask(hosts, host -> ApiCall.get(PATH + "/preview", one, host), api));
                 MaintenanceRequest request = new MaintenanceRequest(fields.text("reason"));
                 int changed = chosen.stream().mapToInt(one -> ask(hosts,
                         host -> ends ? ApiCall.delete(PATH, one, host) : ApiCall.put(PATH, one, host).body(request),

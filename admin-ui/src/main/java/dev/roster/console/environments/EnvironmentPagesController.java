@@ -8,6 +8,7 @@ import dev.roster.api.environment.EnvironmentCopyRequest;
 import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.ConfirmationNeededException;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Forms;
@@ -99,11 +100,17 @@ class EnvironmentPagesController {
             Model model, HttpServletResponse response, RedirectAttributes redirect) {
         // This fails if it does not exist, where the call below would create it.
         String page = settings(environment, rights, api, model);
-        return attempt(model, response, () -> {
-            api.tell(ApiCall.put(ONE, environment).body(form.settings(rights)));
-            Flash.done(redirect, "namespaces.saved", environment);
-            return LIST;
-        }).orElse(page);
+        try {
+            return attempt(model, response, () -> {
+                api.tell(ApiCall.put(ONE, environment).body(form.settings(rights)));
+                Flash.done(redirect, "namespaces.saved", environment);
+                return LIST;
+            }).orElse(page);
+        } catch (ConfirmationNeededException e) {
+            response.setStatus(e.problem().status());
+            model.addAttribute("inUse", e.problem().violations().getFirst());
+            return page;
+        }
     }
 
     @GetMapping("/{environment}/delete")

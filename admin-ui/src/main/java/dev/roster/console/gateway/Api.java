@@ -75,6 +75,17 @@ public final class Api {
         });
     }
 
+    /** Makes a call that removes something. A refusal with {@code code} means that it is already gone. */
+    public void tellUnlessGone(ApiCall call, String code) {
+        try {
+            tell(call);
+        } catch (RefusedException e) {
+            if (!e.is(code)) {
+                throw e;
+            }
+        }
+    }
+
     /** Sends a call once and returns the response, whatever its status. */
     public ApiResponse exchange(ApiCall call, int maxBytes) {
         return Calls.answer(() -> operations.exchange(call, maxBytes));

@@ -125,8 +125,8 @@ class EveryPageIT {
                         "/protocols", "/agents", "/datacenters", "/audit",
                         "/users",
                         "/accounts", "/accounts/sessions", "/accounts/blocked", "/accounts/same-person",
-                        "/accounts/account?name=orders-lead", "/accounts/block?name=cart-team@sso",
-                        "/accounts/delete?name=cart-team@sso",
+                        "/accounts/account?name=orders-lead", "/accounts/account?ask=block&name=cart-team@sso",
+                        "/accounts/account?ask=delete&name=cart-team@sso",
                         "/users/cart-team", "/groups", "/onboarding",
                         "/groups/reviewers", "/tokens", "/account", "/api", "/api/registerInstance",
                         "/api/schemas/Instance"));

@@ -37,17 +37,18 @@ class OnboardingIT {
             console.open("/console/ns/staging/applications/orders");
             look(console, "unregistered");
             console.follow("Set it up");
-            Map.of("#others", "production", "#team", "payments", "#members", "eve", "#profiles", "a/b", "#password",
+            Map.of("#namespaces", "production", "#team", "payments", "#members", "eve", "#profiles", "a/b", "#password",
                     roster.adminPassword()).forEach((field, text) -> page.locator("#onboarding " + field).fill(text));
             page.locator("[name=onCall]").check();
             console.press("Create application");
-            look(console, "new-environment");
-            page.locator("[name=create]").check();
-            page.locator("#password").fill(roster.adminPassword());
-            console.press("Create application");
-            look(console, "incomplete");
+            look(console, "invalid");
 
             page.locator("#profiles").fill("");
+            page.locator("#password").fill(roster.adminPassword());
+            console.press("Create application");
+            look(console, "new-environment");
+
+            page.locator("[name=confirmDeletion]").check();
             page.locator("#password").fill(roster.adminPassword());
             page.locator("#onboarding button")
                     .evaluate("button => { button.click(); setTimeout(() => button.click(), 100); }");

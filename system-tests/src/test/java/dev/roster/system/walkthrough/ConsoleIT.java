@@ -141,7 +141,8 @@ class ConsoleIT {
         try (ConsoleBrowser console = chromium.window(roster.address(), script)) {
             console.signIn("admin", roster.adminPassword());
             console.open("/console/ns/payments/access/user:" + eve);
-            console.page().getByText("Revoke").click();
+            console.page().getByText("Revoke…").click();
+            console.press("Revoke");
             assertThat(console.page().locator("main")).containsText("Access revoked from “" + eve + "”.");
         }
         assertThat(roster.client().grants().grants("payments", PageRequest.first()).items()).isEmpty();

@@ -113,15 +113,18 @@ class EnvironmentPagesTest extends ConsoleTest {
         signInAsAdmin().open("/console/onboarding");
         assertThat(browser.page().select("[name=environments][checked]")).isEmpty();
 
-        browser.submit("#onboarding", Map.of("name", added + "-app", "others", added, "password", adminPassword()));
-        assertThat(browser.page().select("#others-error").text()).contains("No such environment: " + added);
+        browser.submit("#onboarding",
+                Map.of("application", added + "-app", "namespaces", added, "password", adminPassword()));
+        assertThat(browser.page().select("#questions").text()).contains("Create the environment " + added);
         assertThat(status(added)).isEqualTo(404);
 
-        browser.submit("#onboarding", Map.of("create", added, "password", adminPassword()));
+        browser.submit("#onboarding", Map.of("confirmDeletion", "environment:" + added, "password", adminPassword()));
         assertThat(browser.open("/console?q=" + added).select("#applications tbody th").text())
                 .contains(added + "-app");
         assertThat(browser.open("/console/namespaces?q=" + added).select("#namespaces tbody th").text())
                 .isEqualTo(added);
+        assertThat(browser.open("/console/search?q=" + added + "-app").select("main a").eachAttr("href"))
+                .anyMatch(link -> link.contains("/ns/" + added + "/"));
     }
 
     @Test
@@ -140,5 +143,18 @@ class EnvironmentPagesTest extends ConsoleTest {
 
     private Environment stored(String name) {
         return read(send(asAdmin("/api/v1/environments/" + name)), Environment.class);
+    }
+
+    @Test
+    void saysThatAFirstExpiryDeletesNothingNow() {
+        register("orders", "orders-1", "");
+        signInAsAdmin().open("/console/namespaces/" + namespace + "/settings");
+
+        browser.submit("#environment", Map.of("days", "7"));
+
+        assertThat(browser.page().select("#in-use").text()).contains("deletes nothing now", "orders-1");
+        assertThat(stored(namespace).expiresAt()).isNull();
+        browser.submit("#environment", Map.of("confirmDeletion", namespace));
+        assertThat(stored(namespace).expiresAt()).isNotNull();
     }
 }

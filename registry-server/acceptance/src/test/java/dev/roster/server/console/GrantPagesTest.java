@@ -3,10 +3,14 @@ package dev.roster.server.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.security.ApplicationRequest;
+import dev.roster.api.security.BlockRequest;
+import dev.roster.api.security.BlockedNames;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.client.Credentials;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -66,9 +70,7 @@ class GrantPagesTest extends AdministrationTest {
         assertThat(browser.page().select("td .grant").eachText())
                 .containsExactly("Reader on all kinds of resources named orders-*", "Editor on items orders-*");
         browser.click("Edit");
-        assertThat(browser.page().select("button[name=index]").eachAttr("value"))
-                .as("positions in the stored list, as members of 0.3.0 expect them").containsExactly("0", "4");
-        browser.press(browser.page().select("button[aria-label='Revoke grant 1']").first(), Map.of());
+        revoke("[aria-label='Revoke grant 1']");
         assertThat(granted("user:eve")).containsExactly(new Grant(Role.EDITOR, Kind.ITEMS, "orders-*"));
     }
 
@@ -136,12 +138,12 @@ class GrantPagesTest extends AdministrationTest {
                 "Reader in the whole environment",
                 "Editor on the item a", "Editor on the item b");
 
-        browser.press(browser.page().select("button[aria-label='Revoke grant 2']").first(), Map.of());
+        revoke("[aria-label='Revoke grant 2']");
         assertThat(browser.notice()).isEqualTo("Access revoked from “eve”.");
         assertThat(granted("user:eve")).containsExactly(new Grant(Role.READER),
                 new Grant(Role.EDITOR, Kind.ITEMS, "b"));
 
-        browser.press(browser.button("Revoke all"), Map.of());
+        revoke(".card-note .danger");
         assertThat(browser.location()).isEqualTo(PAGE);
         assertThat(browser.rows("table")).isEmpty();
     }
@@ -152,7 +154,7 @@ class GrantPagesTest extends AdministrationTest {
         browser.signIn("admin").open(PAGE + "/user:eve");
         putGrants("shop", "user:eve", List.of(new Grant(Role.EDITOR)));
 
-        browser.press(browser.button("Revoke all"), Map.of());
+        revoke(".card-note .danger");
 
         assertThat(browser.notice()).startsWith("Another user changed this in the meantime");
         assertThat(browser.page().select(".held .grant").text()).isEqualTo("Editor in the whole environment");
@@ -200,7 +202,7 @@ class GrantPagesTest extends AdministrationTest {
 
         browser.submit(FORM, Map.of("name", "eve", "role", "READER"));
         browser.click("Edit");
-        browser.press(browser.page().selectFirst("button[aria-label='Revoke grant 1']"), Map.of());
+        revoke("[aria-label='Revoke grant 1']");
 
         assertThat(granted("user:eve")).containsExactly(owner, new Grant(Role.READER));
     }
@@ -243,5 +245,72 @@ class GrantPagesTest extends AdministrationTest {
 
     private List<Grant> granted(String holder) {
         return admin.grants().getGrants("shop", holder).grants();
+    }
+
+    @Test
+    void asksBeforeItRevokesAndNamesTheGrant() {
+        List<Grant> grants = List.of(new Grant(Role.READER), new Grant(Role.EDITOR, Kind.OWNER, "orders"));
+        putGrants("shop", "user:mira", grants);
+        browser.signIn("admin").open("/console/ns/shop/access/user:mira");
+
+        browser.open(browser.page().selectFirst("[aria-label='Revoke grant 2']").absUrl("href"));
+
+        assertThat(browser.page().select("main dl").text()).contains("mira", "shop", "Editor as an owner of orders")
+                .doesNotContain("Reader");
+        browser.click("Cancel");
+        assertThat(browser.location()).isEqualTo("/console/ns/shop/access/user:mira");
+        assertThat(admin.grants().getGrants("shop", "user:mira").grants()).isEqualTo(grants);
+    }
+
+    @Test
+    void checksAccessWithoutInternalNames() {
+        addUser("eve", Role.NONE);
+        putGrants("shop", "user:eve", List.of(new Grant(Role.EDITOR, Kind.OWNER, "orders")));
+        putGrants("sh*", "user:reader", List.of(new Grant(Role.EDITOR)));
+
+        browser.signIn("admin").open("/console/ns/shop/access/who?role=EDITOR&kind=ITEMS&things=orders");
+
+        assertThat(browser.rows("main")).contains(List.of("eve user", "Editor as an owner of orders"),
+                List.of("reader user", "Editor in the whole environment through sh*"));
+    }
+
+    @Test
+    void marksABlockedUserForTheAdminsWhoSeeTheUser() {
+        addUser("pat", Role.NONE);
+        addUser("sam", Role.NONE);
+        putGrants("shop", "user:pat", List.of(new Grant(Role.EDITOR, Kind.OWNER, "orders")));
+        putGrants("shop", "user:mira", List.of(new Grant(Role.ADMIN)));
+        admin.grants().putGroup("payments", new GroupRequest(null, List.of("pat", "reader"), null));
+        List.of("pat", "sam")
+                .forEach(name -> admin.api().tell(ApiCall.put("/blocks/{name}", name).body(new BlockRequest(null))));
+
+        for (String user : List.of("admin", "mira")) {
+            browser = newBrowser().signIn(user);
+            for (String page : List.of("access", "access/user:pat", "applications/orders",
+                    "access/who?kind=ITEMS&things=orders")) {
+                assertThat(browser.open("/console/ns/shop/" + page).select(".blocked")).as(page).hasSize(1);
+            }
+        }
+        browser = newBrowser().signIn("admin");
+        assertThat(browser.open("/console/users").select("tr:has(.blocked) a").eachText()).containsExactly("pat",
+                "sam");
+        assertThat(browser.open("/console/users/pat").select("#blocked")).hasSize(1);
+        assertThat(browser.open("/console/groups").select(".blocked").text()).isEqualTo("Blocked: pat");
+        assertThat(browser.open("/console/groups/payments").select(".blocked").text()).isEqualTo("Blocked: pat");
+        assertThat(blockedNames("mira")).containsExactly("pat");
+        assertThat(blockedNames("reader")).isEmpty();
+        List.of("pat", "sam").forEach(name -> admin.api().tell(ApiCall.delete("/blocks/{name}", name)));
+    }
+
+    private List<String> blockedNames(String user) {
+        return admin.as(() -> Credentials.user(user, PASSWORD)).api()
+                .ask(ApiCall.get("/blocked-names"), BlockedNames.class).names();
+    }
+
+    private void revoke(String link) {
+        browser.open(browser.page().selectFirst("main " + link).absUrl("href"));
+        if (!browser.page().select("main dl dt:contains(Grantee)").isEmpty()) {
+            browser.submit("main form[method=post]", Map.of());
+        }
     }
 }

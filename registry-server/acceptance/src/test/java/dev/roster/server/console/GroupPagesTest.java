@@ -118,7 +118,7 @@ class GroupPagesTest extends AdministrationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/console/groups", "/console/groups/payments", "/console/groups/payments/delete"})
+    @ValueSource(strings = {"/console/groups", "/console/groups/payments", "/console/groups/payments?delete=true"})
     void areForAdminsOfEverythingOnly(String page) {
         putGrants("default", "user:mira", List.of(new Grant(Role.ADMIN)));
         browser.signIn("mira");

@@ -1,15 +1,18 @@
 package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
+import dev.roster.api.manifest.ApplyRequest;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.Token;
+import dev.roster.client.ApiCall;
 import dev.roster.client.Credentials;
 import java.time.Duration;
 import java.util.HashMap;
@@ -56,11 +59,13 @@ class OnboardingPagesTest extends AdministrationTest {
         admin.inNamespace("shop").configs().create("orders-db", new PublishRequest(ConfigFormat.YAML, "a: 1", null));
         browser.signIn("admin");
 
-        submit(Map.of("name", "application"));
-        assertThat(browser.page().select("#name-error").text()).contains("shared by all applications");
-        submit(Map.of("name", "orders-db"));
-        assertThat(browser.page().select("#name-error").text()).contains("belong to orders");
-        browser.submit("#onboarding", Map.of("takeOver", "orders-db", "password", PASSWORD));
+        submit(Map.of("application", "application"));
+        assertThat(browser.page().select("#application-error").text()).contains("shared by all applications");
+
+        submit(Map.of("application", "orders-db"));
+        assertThat(browser.page().select("#questions").text()).contains("Move the items named orders-db in shop");
+        assertThat(admin.grants().groups(ALL).items()).isEmpty();
+        browser.submit("#onboarding", Map.of("confirmDeletion", "items:shop/orders-db", "password", PASSWORD));
         assertThat(browser.page().select("h1").text()).isEqualTo("orders-db is set up");
         admin.inNamespace("shop").configs().delete("orders-db", 1);
     }
@@ -79,9 +84,11 @@ class OnboardingPagesTest extends AdministrationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"name, ' ', Enter the name", "name, <b>a/b</b>, letters", "name, orders-, ending with a letter",
-            "others, '', 1 to 20", "others, shop <b>, “<b>” is not a valid", "team, Payments, lower-case",
-            "members, mira ghost, Unknown users: ghost", "password, guess, not your current password"})
+    @CsvSource({"application, ' ', Enter the name", "application, <b>a/b</b>, letters",
+            "application, orders-, ending with a letter", "application, roster.flags.orders, the names of items",
+            "application, roster.routing.orders, the names of items", "namespaces, '', 1 to 20",
+            "namespaces, shop <b>, lower-case", "team, Payments, lower-case", "members, mira ghost, no user ghost",
+            "profiles, pro/d, 1 to 63 letters", "password, guess, not your current password"})
     void changesNothingIfAFieldIsWrong(String field, String value, String message) {
         browser.signIn("admin");
 
@@ -106,33 +113,39 @@ class OnboardingPagesTest extends AdministrationTest {
     }
 
     @Test
-    void reportsAnInvalidProfile() {
+    void rejectsAnotherSpellingOfAnApplicationAtEveryEntrance() {
+        admin.grants().putApplication("stock", "orders", new ApplicationRequest(List.of()));
         browser.signIn("admin");
 
-        submit(Map.of("profiles", "pro/d"));
+        submit(Map.of("application", "Orders"));
 
-        assertThat(outcomes("#in-shop")).containsExactly("Failed", "Not attempted", "Not attempted");
-        assertThat(browser.page().select("#in-shop").text()).contains("profiles: expected 1 to 63 letters");
-        assertThat(browser.page().select("#profiles").val()).isEqualTo("pro/d");
+        assertThat(browser.page().select("#application-error").text()).contains("the spelling orders");
+        assertThat(admin.grants().applications("shop", ALL).items()).isEmpty();
+        assertThatThrownBy(() -> admin.grants().putApplication("stock", "Orders", new ApplicationRequest(List.of())))
+                .hasMessageContaining("the spelling orders");
     }
 
     @Test
-    void showsTheTokensSoFarWhenTheServerFailsAndFinishesLater() {
+    void asksBeforeItTakesTheNameOfARetiredApplication() {
+        ApplicationRequest plain = new ApplicationRequest(List.of());
+        admin.grants().putApplication("stock", "vouchers", plain);
+        admin.inNamespace("stock").configs().create("vouchers", new PublishRequest(ConfigFormat.YAML, "a: 1", null));
+        admin.api().tell(
+                ApiCall.post("/applications/vouchers/retire").query("namespace", "stock").query("confirm", "vouchers"));
+        assertThatThrownBy(() -> admin.grants().putApplication("stock", "vouchers", plain))
+                .hasMessageContaining("confirmation retired:stock/vouchers");
+        assertThatThrownBy(() -> admin.api().tell(ApiCall.post("/manifests").body(new ApplyRequest(
+                Map.of("a.yaml", "namespaces: {stock: {applications: {vouchers: {}}}}"), null, null, null, null,
+                null))))
+                .hasMessageContaining("confirmation retired:stock/vouchers");
         browser.signIn("admin");
-        String request = "PUT /api/v1/namespaces/stock/grants/group:payments";
-        keepFailing(request);
 
-        submit(Map.of());
+        submit(Map.of("application", "vouchers"));
+        assertThat(browser.page().select("#questions").text()).contains("retired application vouchers in stock");
+        assertThat(admin.grants().applications("shop", ALL).items()).isEmpty();
 
-        assertThat(browser.page().select("h1").text()).isEqualTo("The setup of orders is incomplete");
-        assertThat(outcomes("#in-stock")).containsExactly("Created", "Not confirmed by the server", "Not attempted");
-        assertThat(browser.page().select(".secret input").eachAttr("id")).containsExactly("secret-shop");
-
-        before(request, () -> {});
-        browser.submit("#onboarding", Map.of("password", PASSWORD));
-
-        assertThat(outcomes("#in-stock")).containsExactly("Already existed", "Created", "Created");
-        assertThat(browser.page().select(".secret input").eachAttr("id")).containsExactly("secret-stock");
+        browser.submit("#onboarding", Map.of("confirmDeletion", "retired:stock/vouchers", "password", PASSWORD));
+        assertThat(browser.page().select("h1").text()).isEqualTo("vouchers is set up");
     }
 
     @Test
@@ -144,26 +157,20 @@ class OnboardingPagesTest extends AdministrationTest {
 
         submit(Map.of());
         assertThat(browser.page().select("[name=environments]").eachAttr("value")).containsExactly("shop");
-        assertThat(browser.page().select("#others-error").text()).startsWith("You are not an admin of “stock”");
-        submit(Map.of("others", "shop"));
-        assertThat(browser.page().select("#members-error").text()).startsWith("Only a global admin");
-        submit(Map.of("others", "shop", "members", ""));
-        assertThat(outcomes("main")).as("no such group").containsExactly("Created", "Failed", "Created");
-        submit(Map.of("others", "shop", "team", ""));
+        assertThat(browser.status()).isEqualTo(403);
+        assertThat(browser.page().select(".refusal").text()).contains("stock");
+        submit(Map.of("namespaces", "shop"));
+        assertThat(browser.page().select("#members-error").text()).contains("only a global admin");
+        submit(Map.of("namespaces", "shop", "members", ""));
+        assertThat(browser.page().select("#team-error").text()).contains("an existing group");
+        assertThat(admin.grants().applications("shop", ALL).items()).isEmpty();
+        submit(Map.of("namespaces", "shop", "team", ""));
 
         assertThat(admin.grants().getGrants("shop", "user:reader").grants()).containsExactly(OWNER);
     }
 
-    /** The client repeats a request that fails once. */
-    private static void keepFailing(String request) {
-        before(request, () -> {
-            keepFailing(request);
-            throw new IllegalStateException("fails on purpose");
-        });
-    }
-
     private void submit(Map<String, String> changes) {
-        Map<String, String> fields = new HashMap<>(Map.of("name", " orders ", "environments", "", "others",
+        Map<String, String> fields = new HashMap<>(Map.of("application", " orders ", "environments", "", "namespaces",
                 "shop, stock", "team", "payments", "members", "mira reader", "password", PASSWORD));
         fields.putAll(changes);
         browser.open("/console/onboarding");

@@ -54,7 +54,7 @@ class RetiringPagesTest extends ChangesTest {
         open("/applications/orders");
         assertThat(shown("main")).contains("issued by " + lena);
 
-        browser.open("/console/users/" + lena + "/delete");
+        browser.open("/console/users/" + lena + "?delete=true");
         assertThat(shown("#issued")).contains(namespace + ":orders", "for the pods", "stay valid");
         push("Delete user");
 
@@ -70,6 +70,7 @@ class RetiringPagesTest extends ChangesTest {
         assertThat(shown("main table")).contains("through " + namespace + "*");
 
         browser.open(browser.page().expectFirst("main td.end a").attr("href"));
+        browser.click("Revoke…");
         push("Revoke");
 
         assertThat(send(here("/grants")).body()).doesNotContain(eve);

@@ -34,7 +34,8 @@ class ServiceFormsPagesTest extends ConsoleTest {
                 "\"protectionThreshold\":0.5");
         browser.click("Change");
         press("Remove owner and settings", Map.of());
-        assertThat(browser.page().select("#rail").text()).contains("It has no owner");
+        assertThat(browser.page().select("#rail").text()).contains("The default settings apply")
+                .doesNotContain("no owner");
     }
 
     @Test

@@ -2,17 +2,22 @@ package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.api.security.ApplicationRequest;
+import dev.roster.api.security.ApplicationTokenRequest;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.Token;
 import dev.roster.client.ApiCall;
 import dev.roster.client.Credentials;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TokenPagesTest extends AdministrationTest {
     private static final String FORM = "form[action=/console/tokens]";
@@ -128,6 +133,35 @@ class TokenPagesTest extends AdministrationTest {
         assertThat(browser.notice()).isEqualTo("Token revoked.");
         assertThat(browser.rows("table")).hasSize(1);
         assertThat(admin.security().tokens(ALL).items()).extracting(Token::description).containsExactly("console");
+    }
+
+    @Test
+    void identifiesTheTokenAndReturnsToTheAccessTab() {
+        String tab = "/console/ns/shop/applications/orders";
+        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of()));
+        admin.api().tell(ApiCall.post("/namespaces/shop/applications/orders/tokens")
+                .body(new ApplicationTokenRequest("orders", Duration.ofDays(30), false, null)));
+        browser.signIn("admin").open(tab);
+
+        browser.with("Referer", "http://127.0.0.1" + tab).click("Revoke");
+
+        assertThat(browser.page().select("main dl").text()).contains("Owner orders", "Environment shop",
+                "issued by admin", "Last used no record");
+        assertThat(browser.link("Cancel").attr("href")).isEqualTo(tab);
+        browser.with("Referer", "http://127.0.0.1" + browser.location()).press(browser.button("Revoke token"),
+                Map.of());
+        assertThat(browser.location()).isEqualTo(tab);
+        assertThat(browser.notice()).isEqualTo("Token revoked.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"//127.0.0.1/console", "/api/v1/tokens", "/console/ns/shop/applications/orders/tokens"})
+    void returnsOnlyToAPageOfTheConsole(String elsewhere) {
+        browser.signIn("admin").open("/console/tokens");
+
+        browser.open(browser.link("Revoke").attr("href") + "?returnTo=" + elsewhere);
+
+        assertThat(browser.link("Cancel").attr("href")).isEqualTo("/console/tokens");
     }
 
     @Test

@@ -25,7 +25,7 @@ class UserPagesTest extends AdministrationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/console/users", "/console/users/admin", "/console/users/admin/delete"})
+    @ValueSource(strings = {"/console/users", "/console/users/admin", "/console/users/admin?delete=true"})
     void areForAdminsOnly(String page) {
         browser.signIn("mira");
         assertThat(browser.click("Administration").select("main a").eachText()).doesNotContain("Users");
@@ -128,7 +128,7 @@ class UserPagesTest extends AdministrationTest {
         browser.signIn("mira").open("/console/tokens");
         String token = browser.page().select("input[name=_csrf]").val();
 
-        browser.post("/console/users/mira/secrets", Map.of("secrets", "ALL", "_csrf", token));
+        browser.post("/console/users/mira", Map.of("secrets", "ALL", "_csrf", token));
 
         assertThat(browser.status()).isEqualTo(403);
     }
@@ -149,7 +149,7 @@ class UserPagesTest extends AdministrationTest {
         browser.press(browser.button("Change role"), Map.of("role", "READER"));
         assertThat(browser.notice()).startsWith("Nothing was changed: this is the only admin");
 
-        browser.open("/console/users/admin/delete");
+        browser.open("/console/users/admin?delete=true");
         assertThat(browser.page().select("main").text()).contains("This is your own account.");
         browser.press(browser.button("Delete user"), Map.of());
         assertThat(browser.notice()).startsWith("Nothing was changed: this is the only admin");

@@ -426,7 +426,8 @@ class ProviderConsoleTest {
         assertThat(statusAs("id-77", odd)).isEqualTo(401);
         assertThat(admin.open("/console/accounts/account?name=maiden@ldap").text()).contains("different people")
                 .doesNotContain("Unblock");
-        assertThat(admin.open("/console/accounts/block?name=eve@example.org").text()).contains("@sso or @ldap");
+        assertThat(admin.open("/console/accounts/account?ask=block&name=eve@example.org").text())
+                .contains("@sso or @ldap");
         admin.open(address);
         admin.press(admin.button("Unblock"), Map.of());
         assertThat(statusAs("id-77", odd)).isEqualTo(200);
@@ -464,7 +465,8 @@ class ProviderConsoleTest {
     void theBlockPageNamesTheNextHolderOfAName() {
         assertThat(List.of(statusAs("id-80", "reused"), statusAs("id-81", "reused"))).containsOnly(200);
 
-        assertThat(admin().open("/console/accounts/block?name=reused@sso").select("#later-holders a").text())
+        assertThat(
+                admin().open("/console/accounts/account?ask=block&name=reused@sso").select("#later-holders a").text())
                 .matches("reused\\+[0-9a-f]{6}@sso");
     }
 

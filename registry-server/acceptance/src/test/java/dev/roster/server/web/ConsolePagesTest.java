@@ -95,8 +95,8 @@ class ConsolePagesTest extends ServerTest {
         }
 
         assertThat(failed).isEmpty();
-        for (String page : List.of("account?name=admin", "account?name=admin@sso", "block?name=admin@sso",
-                "delete?name=admin@sso")) {
+        for (String page : List.of("account?name=admin", "account?name=admin@sso", "account?ask=block&name=admin@sso",
+                "account?ask=delete&name=admin@sso")) {
             HttpResponse<String> shown = open(get("/console/accounts/" + page));
             assertThat(shown.statusCode()).as(page).isEqualTo(200);
             assertThat(flaws(shown.body())).as(page).isEmpty();
