@@ -14,6 +14,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Flaw;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;

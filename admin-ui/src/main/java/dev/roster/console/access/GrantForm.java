@@ -4,6 +4,7 @@ import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Flaw;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,7 @@ record GrantForm(String who, String name, Role role, @Nullable Kind kind, String
         }
         boolean ofThings = e.problem().violations().stream()
                 .anyMatch(violation -> violation.field().startsWith("grants"));
-        return new Flaw(ofThings ? "things" : "name", null, Flaw.of(e, "").text());
+        return Flaw.of(e, "").at(ofThings ? "things" : "name");
     }
 
     /** What is to be granted, or asked for. */

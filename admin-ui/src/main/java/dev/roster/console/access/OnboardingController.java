@@ -8,6 +8,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.ConfirmationNeededException;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Flaw;
 import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.session.ConsoleUser;

@@ -11,6 +11,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Flaw;
 import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Slice;
 import dev.roster.console.session.Rights;

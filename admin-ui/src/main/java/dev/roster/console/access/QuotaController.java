@@ -5,6 +5,7 @@ import dev.roster.api.security.Quota;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Flaw;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package dev.roster.console.access;
 
+import dev.roster.console.layout.Flaw;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

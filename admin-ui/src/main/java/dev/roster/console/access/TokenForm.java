@@ -5,6 +5,7 @@ import dev.roster.api.security.IssuedToken;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Flaw;
 import java.time.Duration;
 import java.util.List;
 
@@ -51,7 +52,7 @@ record TokenForm(String description, Duration lifetime, boolean secrets, Duratio
             case 429 -> Flaw.of("password", "account.password.flaw.throttled");
             default -> {
                 Flaw flaw = Flaw.of(e, "description");
-                yield flaw.field().startsWith("grants") ? new Flaw("places", null, flaw.text()) : flaw;
+                yield flaw.field().startsWith("grants") ? flaw.at("places") : flaw;
             }
         };
     }

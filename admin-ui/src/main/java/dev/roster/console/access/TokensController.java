@@ -13,6 +13,7 @@ import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.SessionToken;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Flaw;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;

@@ -2,6 +2,7 @@ package dev.roster.console.actions;
 
 import dev.roster.api.Problem;
 import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Flaw;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package dev.roster.console.actions;
 
 import dev.roster.api.registry.Instance;
+import dev.roster.console.layout.Flaw;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;

@@ -18,6 +18,7 @@ import dev.roster.console.activity.ActivityRow.Line;
 import dev.roster.console.flags.FlagSentences;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Address;
+import dev.roster.console.layout.ServerTexts;
 import dev.roster.console.session.Rights;
 import dev.roster.internal.CipherMask;
 import java.util.Comparator;
@@ -181,8 +182,7 @@ public class ActivityRows {
 
     /** Returns the name of an item as users know it. */
     String title(String item) {
-        return Stream.of("flags", "routing").filter(kind -> item.startsWith("roster." + kind + '.')).findFirst()
-                .map(kind -> text("activity.item." + kind, item.split("\\.", 3)[2])).orElse(item);
+        return new ServerTexts(messages).item(item);
     }
 
     List<Line> ofFlags(String prefix, @Nullable String before, @Nullable String after) {

@@ -9,6 +9,7 @@ import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.PropertyOrigin;
 import dev.roster.console.editor.Forecast.Effect;
 import dev.roster.console.editor.Positions.Fix;
+import dev.roster.console.layout.ServerTexts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,13 +25,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** The findings and effects of one check: for the page, and as the JSON that {@code editor-contract.js} describes. */
 final class Assistance {
     private static final int MAX_FINDINGS = 200;
-    private static final int MAX_APPLICATIONS = 5;
     private static final int MAX_VALUE_CHARS = 80;
 
     /** As many changes as fit beside the editor. */
     private static final int FIRST_CHANGES = 12;
 
-    private final Phrases phrases;
+    private final ServerTexts texts;
     private final Positions positions;
     private final List<Mark> marks = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
@@ -49,29 +49,30 @@ final class Assistance {
      */
     record Change(String name, int line, @Nullable String from, @Nullable String to, Effect effect) {}
 
-    private Assistance(EditForm form, Phrases phrases) {
-        this.phrases = phrases;
+    private Assistance(EditForm form, ServerTexts texts) {
+        this.texts = texts;
         this.positions = new Positions(form.format(), form.content());
     }
 
     /** Describes a text that was rejected at a position. */
-    static Assistance of(EditForm form, EditFlaw flaw, Phrases phrases) {
-        Assistance assistance = new Assistance(form, phrases);
+    static Assistance of(EditForm form, EditFlaw flaw, ServerTexts texts) {
+        Assistance assistance = new Assistance(form, texts);
         Range range = assistance.positions.word(Objects.requireNonNullElse(flaw.line(), 1),
                 Objects.requireNonNullElse(flaw.column(), 1));
         String key = flaw.key();
-        assistance.marks.add(new Mark(Severity.ERROR, range, key == null ? flaw.text() : phrases.message(key), null));
+        assistance.marks.add(
+                new Mark(Severity.ERROR, range, key == null ? texts.sentences(flaw.text()) : texts.message(key), null));
         return assistance;
     }
 
     /** Describes a text with valid syntax. */
-    static Assistance of(EditForm form, ConfigCheck check, ItemClients clients, Phrases phrases) {
-        Assistance assistance = new Assistance(form, phrases);
+    static Assistance of(EditForm form, ConfigCheck check, ItemClients clients, ServerTexts texts) {
+        Assistance assistance = new Assistance(form, texts);
         check.findings().forEach(finding -> assistance.add(finding, check.publishable()));
         check.hints().forEach(assistance::add);
         ConfigComparison comparison = check.comparison();
         if (comparison != null) {
-            Forecast forecast = new Forecast(clients, check, phrases);
+            Forecast forecast = new Forecast(clients, check, texts::message);
             comparison.differences().forEach(difference -> assistance.add(difference, forecast));
             assistance.allChanges = comparison.complete();
         }
@@ -90,34 +91,12 @@ final class Assistance {
                 ? null
                 : positions.rename(finding.line(), finding.column(), finding.path(), replacement,
                         kind == ConfigFinding.Kind.UNKNOWN).orElse(null);
-        marks.add(new Mark(rejects ? Severity.ERROR : Severity.WARNING, range, message(finding), fix));
-    }
-
-    private String message(ConfigFinding finding) {
-        ConfigFinding.Kind kind = finding.kind();
-        String replacement = finding.replacement();
-        String client = finding.formerClient();
-        List<String> applications = finding.applications();
-        String message = client != null
-                ? phrases.message("mark.leftover", finding.path(), client, finding.expected())
-                : switch (kind) {
-                    case SCHEMA -> phrases.message("mark.SCHEMA", finding.problem());
-                    case WRONG_TYPE -> phrases.message("mark.WRONG_TYPE", finding.path(), finding.expected());
-                    case UNKNOWN, DEPRECATED, REMOVED -> replacement == null
-                            ? phrases.message("mark." + kind, finding.path())
-                            : phrases.message("mark." + kind + ".replacement", finding.path(), replacement);
-                };
-        if (applications == null) {
-            return message;
-        }
-        String named = String.join(", ", applications.subList(0, Math.min(applications.size(), MAX_APPLICATIONS)));
-        return phrases.message(kind == ConfigFinding.Kind.UNKNOWN ? "mark.unused-by" : "mark.affects", message, named,
-                Math.max(0, applications.size() - MAX_APPLICATIONS));
+        marks.add(new Mark(rejects ? Severity.ERROR : Severity.WARNING, range, texts.finding(finding).toString(), fix));
     }
 
     private void add(ConfigHint hint) {
         marks.add(new Mark(Severity.INFO, positions.key(hint.line(), hint.column()),
-                phrases.message("mark.hint", hint.problem(), hint.expected()), null));
+                texts.advice(hint.problem(), hint.expected()), null));
     }
 
     private void add(ConfigDifference difference, Forecast forecast) {
@@ -171,7 +150,7 @@ final class Assistance {
         Fix fix = mark.fix;
         if (fix != null) {
             write(fix.range(), json.putObject("fix")).put("text", fix.text()).put("label",
-                    phrases.message("mark.fix", fix.before(), fix.text()));
+                    texts.message("mark.fix", fix.before(), fix.text()));
         }
     }
 

@@ -5,11 +5,11 @@ import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.console.gateway.GatewayException;
+import dev.roster.console.layout.ServerTexts;
 import dev.roster.console.stores.References;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.web.servlet.ModelAndView;
@@ -20,11 +20,11 @@ final class EditorPage {
     private final Item item;
     private final EditForm form;
     private final NextStep step;
-    private final Phrases phrases;
+    private final ServerTexts texts;
     private @Nullable EditFlaw flaw;
 
     EditorPage(Item item, EditForm form, NextStep step, MessageSource messages) {
-        this.phrases = (key, arguments) -> messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
+        this.texts = new ServerTexts(messages);
         this.item = item;
         this.form = form;
         this.step = step;
@@ -41,7 +41,7 @@ final class EditorPage {
             page.addObject("flaw", reason).addObject("excerpt",
                     form.hasSecrets() ? null : Excerpt.of(form.content(), reason.line(), reason.column()));
             if (reason.field().equals("content")) {
-                page.addObject("assistance", Assistance.of(form, reason, phrases));
+                page.addObject("assistance", Assistance.of(form, reason, texts));
             }
         }
         return this;
@@ -83,7 +83,7 @@ final class EditorPage {
         Impact impact = Impact.NONE;
         if (check != null && !broken) {
             impact = preview.unchanged() ? impact : Impact.of(form.name(), form.content(), check, situation.clients());
-            page.addObject("assistance", Assistance.of(form, check, situation.clients(), phrases));
+            page.addObject("assistance", Assistance.of(form, check, situation.clients(), texts));
         }
         boolean ready = preview.publishable() && !preview.unchanged() && !broken;
         return page.addObject("form", form.onto(situation.version())).addObject("preview", preview)

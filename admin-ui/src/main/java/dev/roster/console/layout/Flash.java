@@ -37,9 +37,4 @@ public record Flash(Kind kind, String key, List<Object> arguments) {
     public static void issued(RedirectAttributes redirect, IssuedToken token) {
         redirect.addFlashAttribute("issued", token.secret());
     }
-
-    /** The arguments as message templates take them. */
-    public Object[] array() {
-        return arguments.toArray();
-    }
 }

@@ -43,7 +43,7 @@ class DeniedItemsPagesTest extends ConsoleTest {
         assertThat(health.healthy()).isEqualTo(1);
         assertThat(health.concern()).extracting("kind", "check", "detail").containsExactly(ConcernKind.WARNING,
                 "config-access", "access to configuration is denied; it needs reader on items/billing-prod, "
-                        + "items/limits in environment shared");
+                        + "items/limits in namespace shared");
 
         register("billing", "one", "");
         assertThat(health().concern()).isNull();
@@ -58,16 +58,17 @@ class DeniedItemsPagesTest extends ConsoleTest {
         registerDenied("application-prod,billing-prod,billing*," + other + "/limits");
         signInAsAdmin();
         open("/services/billing/instances/one");
-        assertThat(browser.page().select("#denied code").eachText()).containsExactly("reader items/application-prod",
-                "reader items/billing-prod", "reader items/limits");
+        assertThat(browser.page().select("#denied li .name").eachText()).containsExactly("application-prod",
+                "billing-prod", "limits");
         open("/services/billing?show=attention");
         assertThat(browser.page().select("#instances").text()).contains("may not read application-prod, billing-prod");
         open("");
-        assertThat(browser.page().select("section[aria-labelledby=attention]").text()).contains("items/billing-prod");
+        assertThat(browser.page().select("section[aria-labelledby=attention]").text())
+                .contains("the item billing-prod");
         assertThat(browser.link("Review the grant").attr("href")).endsWith("/services/billing#denied");
         open("/services/billing");
 
-        browser.press(browser.button("Grant to application:" + namespace + ":billing"), Map.of());
+        browser.press(browser.button("Grant to billing"), Map.of());
 
         assertThat(browser.notice()).startsWith("“billing” may read the items now.");
         assertThat(grants(namespace)).containsExactlyInAnyOrder(reader("earlier"), reader("application-prod"),
@@ -92,7 +93,7 @@ class DeniedItemsPagesTest extends ConsoleTest {
                 .contains("/console/ns/others/access", "/console/ns/" + namespace + "/access");
 
         call("PUT", "/applications/billing-prod", "{}");
-        browser.press(browser.button("Grant to application:" + namespace + ":billing"), Map.of());
+        browser.press(browser.button("Grant to billing"), Map.of());
 
         assertThat(send(here("/grants")).body()).doesNotContain("\"billing-prod\"");
     }
@@ -117,7 +118,7 @@ class DeniedItemsPagesTest extends ConsoleTest {
 
         browser.signIn(userWith("{\"role\":\"editor\"}"));
         open("/services/billing");
-        assertThat(browser.page().select("#denied").text()).contains("reader items/billing-prod", "An admin of");
+        assertThat(browser.page().select("#denied").text()).contains("Reader billing-prod", "An admin of");
         assertThat(browser.page().select("#denied form")).isEmpty();
 
         browser = newBrowser().signIn(userWith("{\"role\":\"admin\"}"));

@@ -72,8 +72,8 @@ class EditorAssistanceTest extends EditingTest {
                   "fix": {"line": 2, "column": 3, "endLine": 2, "endColumn": 7, "text": "port",
                     "label": "Change prot to port"}},
                  {"line": 3, "column": 9, "endLine": 3, "endColumn": 14, "severity": "warning",
-                  "message": "Invalid value for server.on. Expected: true or false."}]"""));
-        assertThat(text("#findings")).contains("Line 2, column 3: unknown property", "perhaps server.port");
+                  "message": "Invalid value for server.on. Use true or false."}]"""));
+        assertThat(text("#findings")).contains("Line 2, column 3: unknown property", "Did you mean server.port?");
     }
 
     @Test
@@ -81,7 +81,7 @@ class EditorAssistanceTest extends EditingTest {
         edit("a: 1\npassword: {secret}hunter2\n");
 
         assertThat(assistance().get("findings")).singleElement().asString().contains("\"line\":2,\"column\":19",
-                "\"severity\":\"error\"", "a secret without quotes");
+                "\"severity\":\"error\"", "A secret without quotes");
         assertThat(text("#content-error, #assistance, #findings")).doesNotContain("hunter2");
     }
 

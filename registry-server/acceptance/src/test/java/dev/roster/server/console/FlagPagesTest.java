@@ -32,7 +32,7 @@ class FlagPagesTest extends ConsoleTest {
                 "operand0-0", "beta"));
         assertThat(text("#flaw")).contains("from 0 to 100, not “110”");
         press("Evaluate", Map.of("percent", "10", "context", "{\"plan\": \"beta\"}"));
-        assertThat(text("#result")).contains("on: true", "TARGETING_MATCH");
+        assertThat(text("#result")).contains("on: true", "The targeting selects this variant.");
         press("Review change…", Map.of());
         press("Back to the form", Map.of());
         press("Review change…", Map.of());

@@ -2,6 +2,7 @@ package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.console.browser.Browser;
 import dev.roster.console.layout.Texts;
 import dev.roster.server.problem.ProblemKind;
 import java.util.List;
@@ -86,8 +87,22 @@ class FramePagesTest extends ConsoleTest {
     }
 
     @Test
+    void signingInAgainHelpsWherePagesAdviseIt() {
+        String name = user(namespace + "-rising", "none");
+        String items = "/console/ns/" + namespace + "/configs";
+        browser.signIn(name);
+        call("PUT", "/grants/user:" + name, "{\"grants\":[{\"role\":\"reader\"}]}");
+        assertThat(browser.open(items).text()).contains("sign in again");
+
+        Browser again = newBrowser().signIn(name);
+        again.open(items);
+        assertThat(again.status()).isEqualTo(200);
+    }
+
+    @Test
     void translatesEveryRefusal() {
         for (ProblemKind kind : ProblemKind.values()) {
+            assertThat(Texts.source().getMessage("refusal." + kind.code(), null, Locale.ENGLISH)).endsWith(".");
             assertThat(Texts.source().getMessage("refusal." + kind.code(), null, Locale.CHINESE))
                     .containsPattern("\\p{IsHan}");
         }

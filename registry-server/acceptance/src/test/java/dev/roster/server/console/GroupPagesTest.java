@@ -40,7 +40,7 @@ class GroupPagesTest extends AdministrationTest {
         assertThat(browser.rows("table").getFirst()).as("nothing is changed").startsWith("payments", "Reader", "mira");
 
         browser.submit(FORM, Map.of("name", "others", "members", "mira nobody"));
-        assertThat(browser.page().select("#members-error").text()).isEqualTo("Server message: no user nobody");
+        assertThat(browser.page().select("#members-error").text()).endsWith("No user nobody.");
         assertThat(browser.page().select("#members").text()).isEqualTo("mira nobody");
 
         browser.submit(FORM, Map.of("name", "No Name", "members", ""));
@@ -61,7 +61,7 @@ class GroupPagesTest extends AdministrationTest {
         assertThat(browser.page().select("#role option[selected]").val()).isEqualTo("READER");
 
         browser.press(browser.button("Save group"), Map.of("role", "EDITOR", "members", "reader nobody"));
-        assertThat(browser.page().select("#members-error").text()).contains("no user nobody");
+        assertThat(browser.page().select("#members-error").text()).contains("No user nobody");
         assertThat(browser.page().select("#members").text()).as("what was typed").isEqualTo("reader nobody");
         assertThat(browser.page().select("#role option[selected]").val()).isEqualTo("EDITOR");
     }

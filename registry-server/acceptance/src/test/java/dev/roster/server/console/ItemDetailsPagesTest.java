@@ -94,8 +94,8 @@ class ItemDetailsPagesTest extends CatalogTest {
                 .POST(BodyPublishers.ofString(file)));
         open("/editor?item=orders");
         browser.press(browser.button("Check and compare"), Map.of("content", "orders.old: 1\norders.odl: 1\n"));
-        assertThat(textOf("#findings")).contains("orders.old is deprecated; expected <b>new</b>",
-                "orders.odl is unknown; perhaps orders.old");
+        assertThat(textOf("#findings")).contains("orders.old is deprecated. Use <b>new</b> instead.",
+                "Unknown property orders.odl. Did you mean orders.old?");
 
         open("/configs/orders");
         browser.click("1 property");

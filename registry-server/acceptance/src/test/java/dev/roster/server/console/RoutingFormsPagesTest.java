@@ -54,7 +54,8 @@ class RoutingFormsPagesTest extends EditingTest {
     void startsACanaryBeforeTheDeployment() {
         open("/changes/rollout?service=unborn");
         press("save", Map.of("other", "3.0"));
-        assertThat(text("#hints")).contains("until then the canary waits");
+        assertThat(text("#hints")).contains("No healthy instance has version",
+                ", so the canary waits for one. Use a version");
         press("save");
 
         assertThat(send(here("/configs/roster.routing.unborn")).body()).contains("version: '3.0'");
@@ -105,7 +106,7 @@ class RoutingFormsPagesTest extends EditingTest {
     void warnsOnceOfAVersionWithoutInstances() {
         open(TRAFFIC + "/rule");
         press("save", Map.of("version3", "9", "percent3", "5"));
-        assertThat(text("#hints")).contains("no healthy instance of orders matches version=9");
+        assertThat(text("#hints")).contains("No healthy instance of orders matches version=9");
 
         press("save");
         assertThat(text("#rules")).contains("5% version=9");

@@ -58,7 +58,7 @@ class RoutingPagesTest extends ConsoleTest {
         ConfigCheck check = check(SPLIT + "  - {when: {callers: web}, to: {version: '1'}}");
         assertThat(check.publishable()).isTrue();
         assertThat(check.hints()).map(hint -> hint.line() + " " + hint.problem()).containsExactly(
-                "3 no healthy instance of orders matches version=2",
+                "3 no healthy instance of orders matches version=2, so these requests go to other instances",
                 "4 rules[1] is not reached while rules[0] has instances");
 
         register("orders", "b", ",\"version\":\"2\"");

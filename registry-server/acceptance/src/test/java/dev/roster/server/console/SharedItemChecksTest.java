@@ -153,7 +153,7 @@ class SharedItemChecksTest extends ConsoleTest {
 
         signInAsAdmin();
         assertThat(findingsInEditor(text)).contains("Affects gateway, vets.", "Affects vets.",
-                "eureka.client.enabled is left over from Eureka. Replacement: roster.client.enabled.");
+                "eureka.client.enabled is left over from Eureka.", "Replacement: roster.client.enabled.");
 
         browser = newBrowser();
         browser.signIn(userWith("{\"role\":\"editor\",\"kind\":\"items\",\"name\":\"application\"},"

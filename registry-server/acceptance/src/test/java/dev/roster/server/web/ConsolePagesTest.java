@@ -3,6 +3,7 @@ package dev.roster.server.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.client.flags.FlagJson;
+import dev.roster.console.browser.Jargon;
 import dev.roster.server.ServerTest;
 import java.io.IOException;
 import java.lang.reflect.Parameter;
@@ -89,7 +90,8 @@ class ConsolePagesTest extends ServerTest {
                 if (shown.statusCode() >= 500 || (isPage && shown.body().contains("??"))) {
                     failed.add(shown.statusCode() + " " + page + query);
                 } else if (isPage && shown.body().contains("<html")) {
-                    flaws(shown.body()).forEach(flaw -> failed.add(flaw + " on " + page));
+                    Stream.concat(flaws(shown.body()).stream(), Jargon.in(Jsoup.parse(shown.body(), page)).stream())
+                            .forEach(flaw -> failed.add(flaw + " on " + page));
                 }
             }
         }

@@ -67,9 +67,9 @@ public final class RoutingKind implements ItemKind {
                     warnings.add(document.warning(path + ".to[" + j + "]",
                             "no healthy instance of " + service.name() + (j < rule.to().size()
                                     ? " matches " + rule.to().get(j).selector()
-                                    : " is left for the remaining " + rule.remainder() + " percent"),
-                            "at least one; until then these requests "
-                                    + (rule.fallback() ? "go to other instances" : "fail")));
+                                    : " is left for the remaining " + rule.remainder() + " percent")
+                                    + ", so these requests " + (rule.fallback() ? "go to other instances" : "fail"),
+                            "a target that has instances, or is about to"));
                 }
             }
         }
@@ -85,12 +85,14 @@ public final class RoutingKind implements ItemKind {
         List<RegisteredInstance> serving = RoutingItems.serving(service);
         KnownVersions known = KnownVersions.in(service.definition().metadata());
         if (known.stable().contains(canary.version())) {
-            return List.of(document.warning("canary.version", "version " + canary.version() + " is already promoted",
-                    "a version of its own for each build; this one is not judged again"));
+            return List.of(document.warning("canary.version",
+                    "version " + canary.version() + " is already promoted, so it is not judged again",
+                    "a version of its own for each build"));
         }
         if (known.rejected().contains(canary.version())) {
-            return List.of(document.warning("canary.version", "version " + canary.version() + " was rolled back",
-                    "a new version; this one stays rolled back until you restart its canary"));
+            return List.of(document.warning("canary.version",
+                    "version " + canary.version() + " was rolled back, and stays so until you restart its canary",
+                    "a new version"));
         }
         List<CheckFinding> warnings = new ArrayList<>();
         missingVersion(document, "canary.version", canary.version(), serving).ifPresent(warnings::add);
@@ -102,8 +104,10 @@ public final class RoutingKind implements ItemKind {
                     "the version that serves now, or no baseline"));
         }
         if (!serving.isEmpty() && serving.stream().allMatch(one -> canary.version().equals(one.labels().version()))) {
-            warnings.add(document.warning("canary.version", "all healthy instances have version " + canary.version(),
-                    "a version of its own for each build; without a baseline, it gets all requests and is not judged"));
+            warnings.add(document.warning("canary.version",
+                    "all healthy instances have version " + canary.version()
+                            + "; without a baseline, it gets all requests and is not judged",
+                    "a version of its own for each build"));
         }
         return warnings;
     }
@@ -112,7 +116,8 @@ public final class RoutingKind implements ItemKind {
             List<RegisteredInstance> serving) {
         return version == null || serving.stream().anyMatch(one -> version.equals(one.labels().version()))
                 ? Optional.empty()
-                : Optional.of(document.warning(path, "no healthy instance has version " + version,
-                        "at least one; until then the canary waits"));
+                : Optional.of(document.warning(path,
+                        "no healthy instance has version " + version + ", so the canary waits for one",
+                        "a version that is deployed, or is about to be"));
     }
 }

@@ -84,7 +84,7 @@ final class Previews {
                 .map(one -> new ClientRejection(document.item().name().value(),
                         one.getKey().isEmpty() ? null : one.getKey(),
                         one.getValue(),
-                        "The document has a secret, and their token may not read the secrets of namespace "
+                        "The document has a secret, and their token may not read the secrets of environment "
                                 + document.item().namespace(),
                         null));
     }
