@@ -1,16 +1,31 @@
-// Keeps a page up to date: asks for it again and takes the regions marked data-live out of it. The button says "Live" only while that
-// is so. It pauses while somebody works in a region, and when nobody has touched the page for long, so that an open window does not
-// keep its session for ever.
+// Keeps every page up to date, or says that it is old. It asks for the page again. A page with the Live button takes the regions marked
+// data-live out of the response. Nothing else is ever replaced, since a form must be sent with the version that its user has seen: if
+// the rest differs, a notice says so. The button says "Live" only while that is so. It pauses while the user works in a region, and
+// when the page has not been touched for long, so that an open window does not keep its session for ever.
 'use strict';
 (() => {
-  const PERIOD = 3000;
   const PATIENCE = 10000;
   const IDLE = 15 * 60 * 1000;
+  const main = document.getElementById('main');
   const toggle = document.querySelector('[data-live-toggle]');
-  const regions = page => [...page.querySelectorAll('[data-live]')];
-  if (!toggle || !regions(document).length) return;
-  const words = toggle.dataset;
-  const controls = toggle.parentElement;
+  const PERIOD = toggle ? 3000 : 10000;
+  const regions = page => (toggle ? [...page.querySelectorAll('[data-live]')] : []);
+  // Asking again for a page that was denied would fill the audit log.
+  const repeatable = main.dataset.repeatable && !(performance.getEntriesByType('navigation')[0]?.responseStatus >= 400);
+  if (!repeatable && !regions(document).length) return;
+
+  // What a page says, without what changes as time passes. data-changing marks more of that.
+  const PASSING = 'main > .notice:is([role=status], #not-live), .live, time, noscript, [type=hidden], [data-changing]';
+  function content(page, withRegions) {
+    const copy = page.getElementById('main')?.cloneNode(true);
+    copy?.querySelectorAll(withRegions || !toggle ? PASSING : `${PASSING}, [data-live]`).forEach(part => part.remove());
+    const fields = [...copy?.querySelectorAll('input, option') ?? []].map(field => [field.defaultValue, field.defaultChecked, field.defaultSelected]);
+    return copy?.textContent.replace(/\s+/g, ' ') + JSON.stringify(fields);
+  }
+  const first = { whole: content(document, true), fixed: content(document, false) };
+
+  const words = { ...main.dataset, ...toggle?.dataset };
+  const controls = toggle?.parentElement;
   const opened = new WeakSet();
   let wanted = true;
   let trouble = null;
@@ -26,6 +41,7 @@
       || !(document.getSelection()?.isCollapsed ?? true) || regions(document).some(inUse);
 
   function show() {
+    if (!toggle) return;
     const state = trouble ? 'off' : paused() ? 'paused' : 'on';
     toggle.dataset.state = state;
     toggle.textContent = words[state];
@@ -38,7 +54,7 @@
     trouble = now;
     document.getElementById('not-live')?.remove();
     document.querySelectorAll('main form[method="post"] button:enabled, [data-waits]').forEach(button => {
-      button.disabled = button.toggleAttribute('data-waits', trouble === 'away');
+      button.disabled = button.toggleAttribute('data-waits', trouble === 'away' && toggle !== null);
     });
     if (!trouble) return;
     const notice = Object.assign(document.createElement('p'), { id: 'not-live', className: 'notice problem', textContent: words[trouble] + ' ' });
@@ -46,7 +62,7 @@
     if (trouble !== 'away') {
       notice.append(Object.assign(document.createElement('a'), { href: location.pathname + location.search, textContent: words.reload }));
     }
-    document.getElementById('main').prepend(notice);
+    main.prepend(notice);
   }
 
   // A region with a form differs in every answer, by its token. It can say by the value of data-live when it has really changed.
@@ -76,13 +92,15 @@
     if (answer.redirected) return answer.url.includes('/console/sign-in') ? 'ended' : 'gone';
     if (answer.status >= 500 || answer.status === 429) return 'away';
     const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
+    // A message that something was done describes the state that the page came with.
+    if (content(page, true) !== first.whole && !paused()) main.querySelector(':scope > .notice.done')?.remove();
     if (regions(page).length !== regions(document).length) return 'gone';
-    if (!paused() && address === location.href) take(page);
-    return null;
+    if (toggle && !paused() && address === location.href) take(page);
+    return repeatable && content(page, false) !== first.fixed ? 'gone' : null;
   }
 
   async function refresh() {
-    if (!asking && !document.hidden && (trouble === 'away' || !paused())) {
+    if (!asking && !document.hidden && (toggle || trouble !== 'gone') && (trouble === 'away' || !paused())) {
       asking = true;
       tell(await ask().catch(() => 'away'));
       asking = false;
@@ -90,8 +108,8 @@
     show();
   }
 
-  toggle.hidden = false;
-  toggle.addEventListener('click', () => {
+  if (toggle) toggle.hidden = false;
+  toggle?.addEventListener('click', () => {
     wanted = !wanted;
     pointed = 0;
     show();
@@ -101,7 +119,7 @@
     window.addEventListener(kind, () => { touched = Date.now(); }, { passive: true });
   }
   // Rows must not move while somebody aims at one.
-  document.addEventListener('pointermove', event => { if (event.target.closest?.('[data-live] :is(tr, li)')) pointed = Date.now(); });
+  document.addEventListener('pointermove', event => { if (toggle && event.target.closest?.('[data-live] :is(tr, li)')) pointed = Date.now(); });
   document.addEventListener('click', event => { if (event.target.closest('summary')) opened.add(event.target.closest('details')); });
   document.addEventListener('input', show);
   document.addEventListener('visibilitychange', refresh);
