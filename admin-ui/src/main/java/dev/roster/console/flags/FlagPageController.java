@@ -125,7 +125,7 @@ class FlagPageController {
             String text = set.with(form.definition(), "flags", key);
             Flag edited = Objects.requireNonNull(Review.validated(text).flags().get(key));
             if (review.fields().containsKey("try")) {
-                FlagResult result = edited.evaluate(FlagJson.fields(FormException.json(context))::get, moments::now);
+                FlagResult result = edited.evaluate(context(context)::get, moments::now);
                 return again.get().addObject("result", result).addObject("resultValue", Values.line(result.value()));
             }
             return set.definitions().flags().containsKey(key)
@@ -134,6 +134,16 @@ class FlagPageController {
         } catch (FormException e) {
             return e.showOn(again.get(), HttpStatus.BAD_REQUEST);
         }
+    }
+
+    /** Applications send the targeting key as text, so another type would give an answer that no user gets. */
+    private static Map<String, @Nullable Object> context(String text) {
+        Object json = FormException.json(text);
+        Map<String, @Nullable Object> context = FlagJson.fields(json);
+        if (!(json instanceof Map) || !(context.getOrDefault("targetingKey", "") instanceof String)) {
+            throw new FormException("flags.flaw.context");
+        }
+        return context;
     }
 
     private static ModelAndView page(StoredSet set, FlagForm form, Shell shell, Api api) {

@@ -8,10 +8,10 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Forms;
+import dev.roster.console.session.Destination;
 import dev.roster.console.session.Rights;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -25,8 +25,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 @RequestMapping("/console/ns/{ns}/flags/{set}/{key}")
 class SwitchController {
-    private static final Pattern FLAG_PAGE = Pattern.compile("/console/ns/[\\w-]+/flags[\\w/.:~?&=%+*-]*");
-
     private final FormEdits edits;
 
     SwitchController(FormEdits edits) {
@@ -48,6 +46,9 @@ class SwitchController {
         Switch here = Switch.of(set, key, rights);
         String reason = Forms.textOrNull(fields.get("reason"));
         Review review = new Review(edits, fields, rights, api, redirect);
+        if (fields.containsKey("forAll")) {
+            return turnOn(set, key, review);
+        }
         if (fields.containsKey("compared") || (!enabled && reason == null && here.onCall() && !here.edits())) {
             return review(set, key, enabled, here, review);
         }
@@ -65,25 +66,21 @@ class SwitchController {
             return new ModelAndView("redirect:" + set.page(key));
         }
         Flash.done(redirect, enabled ? "flags.enabled.done" : "flags.disabled.done", key, ns);
-        return new ModelAndView("redirect:" + (FLAG_PAGE.matcher(back).matches() ? back : set.page(key)));
+        return new ModelAndView("redirect:" + (Destination.checked(back).equals(back) ? back : set.page(key)));
     }
 
     /** Proposes to turn a flag on that is off for everyone, which enabling alone would not do. */
-    @PostMapping("/on")
-    ModelAndView turnOn(@PathVariable String ns, @PathVariable("set") String name, @PathVariable("key") String segment,
-            @RequestParam Map<String, String> fields, Rights rights, Api api, RedirectAttributes redirect) {
-        String key = FlagSet.fromSegment(segment);
-        StoredSet set = StoredSet.read(api, ns, name);
+    private static ModelAndView turnOn(StoredSet set, String key, Review review) {
         OnOff names = OnOff.ifAlwaysOff(set.flag(key)).orElse(null);
         if (names == null) {
-            Flash.problem(redirect, "flags.flaw.changed", key);
+            Flash.problem(review.redirect(), "flags.flaw.changed", key);
             return new ModelAndView("redirect:" + set.page(key));
         }
         Map<String, @Nullable Object> definition = new LinkedHashMap<>(set.flag(key).definition());
         definition.put("state", "ENABLED");
         definition.put("defaultVariant", names.on());
-        return new Review(edits, fields, rights, api, redirect).proceed(set, key, set.with(definition, "flags", key),
-                "Turn on flag " + key, set.page(key) + "/on");
+        return review.proceed(set, key, set.with(definition, "flags", key),
+                "Turn on flag " + key, set.page(key) + "/state");
     }
 
     private static ModelAndView review(StoredSet set, String key, boolean enabled, Switch here, Review review) {

@@ -82,7 +82,9 @@ final class Evaluation {
     /** Returns what {@code fractional} hashes unless it is given an expression; null without a targeting key. */
     @Nullable
     Object defaultBucketKey() {
-        return context.apply("targetingKey") instanceof String key && !key.isEmpty() ? charged(flagKey + key) : null;
+        Object given = context.apply("targetingKey");
+        numberAsKey |= given instanceof Number;
+        return given instanceof String key && !key.isEmpty() ? charged(flagKey + key) : null;
     }
 
     static String[] path(@Nullable Object name) {

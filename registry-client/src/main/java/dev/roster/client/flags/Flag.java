@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** A compiled flag. Thread-safe; do not modify the maps and values that it returns. */
 public final class Flag {
     private static final String NUMBER_AS_KEY = "The key of fractional is a number, so the default variant applies."
-            + " To split by it, make it a string: {\"cat\": [{\"var\": \"name\"}]}";
+            + " To split by it, make it a string: put a targetingKey in quotes, or use {\"cat\": [{\"var\": \"name\"}]}";
 
     private final String key;
     private final Map<String, @Nullable Object> definition;
