@@ -11744,6 +11744,7 @@ components:
         text: {type: string, description: The same as a sentence}
         lost: {type: boolean, description: 'True if the kind is `no_instance` and the service has had instances, otherwise absent'}
         callers: {type: array, items: {type: string}, description: 'If the kind is `no_instance`: the services that have called it in the last five minutes; absent if none are known'}
+        crashed: {type: boolean, description: 'True if the last instance has crashed, or with the kind `warning` if some have in the last 15 minutes and were not replaced'}
     ConcernKind:
       type: string
       enum: [none_up, protected, down, flapping, starting, warning, no_instance, maintenance, out_of_service, draining, overridden]

@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param lost true if the kind is {@link ConcernKind#NO_INSTANCE} and the service has had instances, otherwise null
  * @param callers the services that have called it in the last five minutes, if the kind is
  *     {@link ConcernKind#NO_INSTANCE}; null if none are known
+ * @param crashed true if the last instance has crashed, or with {@link ConcernKind#WARNING} if some have lately and were
+ *     not replaced; otherwise null
  */
 public record ServiceConcern(ConcernKind kind, int instances, int total, @Nullable String check, String detail,
         @Nullable String by, @Nullable Instant since, List<SharedTrait> shared, String text, @Nullable Boolean lost,
-        @Nullable List<String> callers) {
+        @Nullable List<String> callers, @Nullable Boolean crashed) {
     public ServiceConcern {
         shared = List.copyOf(shared);
         callers = callers == null ? null : List.copyOf(callers);

@@ -30,6 +30,9 @@ public record ApplicationScope(Map<ItemKey, Relation> items, Map<ServiceKey, Rel
         RequestHistory.Uses uses = requests.uses(application);
         scope.services.put(application, Relation.OWN);
         scope.add(itemsOf(view, application), Relation.OWN);
+        // A caller reads the routing item of a service before its first call is counted.
+        scope.add(uses.items().stream().filter(item -> RoutingRules.serviceOf(item.name().value()).isPresent()),
+                Relation.DEPENDENCY);
         scope.add(uses.items().stream(), Relation.SHARED);
         scope.add(itemsOf(view, new ServiceKey(application.namespace(), new ServiceName(ApplicationItems.SHARED))),
                 Relation.SHARED);

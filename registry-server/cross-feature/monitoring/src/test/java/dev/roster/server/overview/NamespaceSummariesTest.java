@@ -67,7 +67,8 @@ class NamespaceSummariesTest {
             new ClaimWaiters(local.store, Reauthorization.open(), System::nanoTime, meters), local.clock, meters);
     private final RequestHistory requests = new RequestHistory(new NoPeers(), _ -> true, local.clock);
     private final NamespaceSummaries situations = new NamespaceSummaries(local.store,
-            new HealthSurvey(local.store, new MissingServices(local.clock), new LostConnections(local.clock)),
+            new HealthSurvey(local.store, new MissingServices(local.clock), new LostConnections(local.clock),
+                    new InstanceHistory(local.store, local.clock)),
             new ItemAdoptions(local.store, reports), sets,
             new GrayReleases(local.store, releases, new ChangeSetPublisher(local.store, releases, local.clock), reports,
                     local.clock),

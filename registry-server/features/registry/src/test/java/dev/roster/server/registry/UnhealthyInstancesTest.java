@@ -59,7 +59,7 @@ class UnhealthyInstancesTest {
             new RegistryRules(2, false));
     private final OperatorActions operator = new OperatorActions(local.store, local.clock);
     private final HealthSurvey survey = new HealthSurvey(local.store, new MissingServices(local.clock),
-            new LostConnections(local.clock));
+            new LostConnections(local.clock), new InstanceHistory(local.store, local.clock));
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final KnownServices known = new KnownServices(local.store, meters, 1);
 

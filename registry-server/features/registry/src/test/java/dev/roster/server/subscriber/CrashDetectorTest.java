@@ -18,6 +18,7 @@ import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.SuspectedInstances;
 import dev.roster.server.registry.health.HealthSurvey;
+import dev.roster.server.registry.health.InstanceHistory;
 import dev.roster.server.registry.health.LostConnections;
 import dev.roster.server.registry.health.MissingServices;
 import dev.roster.server.registry.instance.InstanceStatus;
@@ -216,7 +217,8 @@ class CrashDetectorTest {
 
     @Test
     void aSparedInstanceIsReportedAsDownUntilItComesBack() {
-        HealthSurvey survey = new HealthSurvey(local.store, new MissingServices(local.clock), lost);
+        HealthSurvey survey = new HealthSurvey(local.store, new MissingServices(local.clock), lost,
+                new InstanceHistory(local.store, local.clock));
         crashAtOnce(0);
         pass(GRACE);
         assertThat(offered()).containsExactly("0");

@@ -13,6 +13,7 @@ import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.health.HealthSurvey;
+import dev.roster.server.registry.health.InstanceHistory;
 import dev.roster.server.registry.health.LostConnections;
 import dev.roster.server.registry.health.MissingServices;
 import dev.roster.server.registry.instance.Endpoint;
@@ -51,13 +52,17 @@ class DependenciesTest {
     private final Peers one = peers.join("member-1");
     private final Dependencies dependencies = new Dependencies(first,
             new ProtocolReaders(new ProtocolReads(local.clock), one),
-            new HealthSurvey(local.store, new MissingServices(local.clock), new LostConnections(local.clock)), one);
+            new HealthSurvey(local.store, new MissingServices(local.clock), new LostConnections(local.clock),
+                    new InstanceHistory(local.store, local.clock)),
+            one);
 
     @BeforeEach
     void furnish() {
         Peers two = peers.join("member-2");
         new Dependencies(second, new ProtocolReaders(reads, two),
-                new HealthSurvey(local.store, new MissingServices(local.clock), new LostConnections(local.clock)), two);
+                new HealthSurvey(local.store, new MissingServices(local.clock), new LostConnections(local.clock),
+                        new InstanceHistory(local.store, local.clock)),
+                two);
         register("checkout", "Checkout-0", "10.0.0.1");
         register("checkout", "same", "10.0.0.2");
         register("orders", "same", "10.0.0.2");

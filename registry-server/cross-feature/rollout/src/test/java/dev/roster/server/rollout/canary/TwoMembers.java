@@ -107,7 +107,7 @@ abstract class TwoMembers {
             Peers peers = new DirectPeers(self, Set.of(other), handlers);
             StepSamples samples = new StepSamples(local.store, peers, id -> !down.contains(id), local.clock);
             MissingServices missing = new MissingServices(local.clock);
-            survey = new HealthSurvey(local.store, missing, lost);
+            survey = new HealthSurvey(local.store, missing, lost, new InstanceHistory(local.store, local.clock));
             exchange = new MissingServiceExchange(missing, peers, id -> !down.contains(id));
             history = new RequestHistory(peers, id -> !down.contains(id), local.clock);
             statistics = new CallStatistics(local.store, history, samples, exchange, peers, id -> !down.contains(id),

@@ -40,7 +40,8 @@ public final class HealthRecords {
                 concern.check(), concern.detail(), concern.by(), concern.since(),
                 concern.shared().stream().map(trait -> new SharedTrait(
                         TraitKind.valueOf(trait.kind().name()), trait.value())).toList(),
-                concern.text(), lost ? Boolean.TRUE : null, concern.callers().isEmpty() ? null : concern.callers());
+                concern.text(), lost ? Boolean.TRUE : null, concern.callers().isEmpty() ? null : concern.callers(),
+                concern.crashed() ? Boolean.TRUE : null);
     }
 
     /** Returns whether a service needs attention. */

@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param since the earliest status change among them; null if unknown
  * @param shared traits that only the affected instances have, all of them; possibly empty
  * @param callers the services that call it although it has no instance; possibly empty
+ * @param crashed whether the instances have crashed and are no longer registered; the kind is then LOST or WARNING
  */
 public record HealthIssue(Kind kind, int instances, int total, @Nullable String check, String detail,
         @Nullable String by,
-        @Nullable Instant since, List<SharedTrait> shared, List<String> callers) {
+        @Nullable Instant since, List<SharedTrait> shared, List<String> callers, boolean crashed) {
     public HealthIssue {
         shared = List.copyOf(shared);
         callers = List.copyOf(callers);
@@ -29,7 +30,7 @@ public record HealthIssue(Kind kind, int instances, int total, @Nullable String 
     /** Creates an issue without callers. */
     public HealthIssue(Kind kind, int instances, int total, @Nullable String check, String detail, @Nullable String by,
             @Nullable Instant since, List<SharedTrait> shared) {
-        this(kind, instances, total, check, detail, by, since, shared, List.of());
+        this(kind, instances, total, check, detail, by, since, shared, List.of(), false);
     }
 
     /** Types of issue, worst first. */
@@ -93,8 +94,11 @@ public record HealthIssue(Kind kind, int instances, int total, @Nullable String 
             case FLAPPING -> some + (instances == 1 ? "changes" : "change")
                     + " too often, and is kept out until it is steady" + why();
             case STARTING -> "none takes traffic yet: " + some + is + "starting";
-            case WARNING -> some + (instances == 1 ? "warns" : "warn") + why();
-            case LOST -> "it has lost its last instance" + (callers.isEmpty() ? "" : ", and " + calledBy());
+            case WARNING -> crashed
+                    ? some + "crashed, and no other has taken the place"
+                    : some + (instances == 1 ? "warns" : "warn") + why();
+            case LOST -> "it has lost its last instance" + (crashed ? " by a crash" : "")
+                    + (callers.isEmpty() ? "" : ", and " + calledBy());
             case MISSING -> "it has no instance, and " + calledBy();
             case NO_INSTANCE -> "it is defined and has no instance";
             case MAINTENANCE -> some + is + "on a host in maintenance" + why();

@@ -57,6 +57,7 @@ public final class HealthSurvey implements NamespaceMemory {
     private final Store store;
     private final MissingServices missing;
     private final LostConnections lost;
+    private final InstanceHistory history;
     private final Map<NamespaceName, Survey> surveys = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -66,7 +67,8 @@ public final class HealthSurvey implements NamespaceMemory {
         }
     };
 
-    public HealthSurvey(Store store, MissingServices missing, LostConnections lost) {
+    public HealthSurvey(Store store, MissingServices missing, LostConnections lost, InstanceHistory history) {
+        this.history = history;
         this.store = store;
         this.missing = missing;
         this.lost = lost;
@@ -93,17 +95,21 @@ public final class HealthSurvey implements NamespaceMemory {
         return missing.namespaces();
     }
 
-    /** Adds lost connections, and what is called and has no instance. Calls count only if the caller may read the service that makes them. */
+    /** Adds lost connections and instances, and what is called and has no instance. Calls count only if the caller may read the service that makes them. */
     private List<ServiceHealth> withMissing(Caller caller, NamespaceName namespace, Survey survey, boolean byName) {
         Map<ServiceName, List<ServiceName>> called = missing.callers(namespace);
         List<ServiceKey> disconnected = lost.services(namespace);
-        if (called.isEmpty() && disconnected.isEmpty()) {
+        Map<ServiceName, InstanceHistory.Loss> losses = history.losses(namespace,
+                name -> !survey.services().containsKey(name)
+                        || survey.services().get(name).health().instances() == 0);
+        if (called.isEmpty() && disconnected.isEmpty() && losses.isEmpty()) {
             return byName ? survey.byName() : survey.byNeed();
         }
         Map<ServiceName, ServiceHealth> all = new TreeMap<>();
         survey.byName().forEach(service -> all.put(service.key().name(), service));
         disconnected.forEach(key -> all.computeIfPresent(key.name(),
                 (_, _) -> HealthEvaluator.judge(lost.service(store.view(), key), true)));
+        losses.forEach((name, loss) -> all.computeIfPresent(name, (_, health) -> health.after(loss)));
         called.forEach((name, callers) -> {
             List<String> readable = callers.stream()
                     .filter(one -> caller.may(Role.READER, new ServiceKey(namespace, one).place())).sorted()

@@ -5,7 +5,10 @@ import dev.roster.server.environment.NamespaceMemory;
 import dev.roster.server.registry.InstanceRecord;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryKeys;
+import dev.roster.server.registry.SuspectedInstances;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.ChangeCursor;
@@ -17,6 +20,7 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +56,9 @@ public final class InstanceHistory implements AutoCloseable, NamespaceMemory {
      * <p>Total limit, about 10 MB. Beyond it, the namespace with the most changes loses its least recently changed service.
      */
     private static final int MAX_CHANGES = 20_000;
+
+    /** Limit (Service discovery): How long a crashed instance needs attention, unless another one registers. */
+    private static final Duration AFTER_CRASH = Duration.ofMinutes(15);
 
     private static final Logger log = LoggerFactory.getLogger(InstanceHistory.class);
 
@@ -141,6 +149,45 @@ public final class InstanceHistory implements AutoCloseable, NamespaceMemory {
         return services(namespace).reversed().entrySet().stream()
                 .filter(one -> caller.may(Role.READER, one.getKey().place()))
                 .limit(limit).map(Map.Entry::getValue).toList();
+    }
+
+    /**
+     * What a service has lost.
+     *
+     * @param last its last change
+     * @param unreplaced the times of recent crashes after which no other instance has registered, the oldest first
+     */
+    record Loss(InstanceChange last, List<Instant> unreplaced) {}
+
+    /** Returns the services that had a crash lately, and those without instances whose end is known. Checks no access. */
+    synchronized Map<ServiceName, Loss> losses(NamespaceName namespace, Predicate<ServiceName> empty) {
+        catchUp();
+        Instant oldest = clock.instant().minus(AFTER_CRASH);
+        Map<ServiceName, Loss> losses = new HashMap<>();
+        services(namespace).forEach((service, history) -> {
+            InstanceChange last = history.changes().getFirst();
+            List<Instant> unreplaced = last.at().isBefore(oldest) ? List.of() : unreplaced(history, oldest);
+            if (!unreplaced.isEmpty() || (last.kind() == InstanceChange.Kind.LEFT && empty.test(service.name()))) {
+                losses.put(service.name(), new Loss(last, unreplaced));
+            }
+        });
+        return losses;
+    }
+
+    /** Only a lost connection tells when an instance crashed. One that just expired may have been replaced long before. */
+    private static List<Instant> unreplaced(Remembered history, Instant oldest) {
+        SequencedMap<InstanceKey, Instant> crashed = new LinkedHashMap<>();
+        for (InstanceChange change : history.changes().reversed()) {
+            if (change.kind() == InstanceChange.Kind.LEFT) {
+                continue;
+            }
+            if (SuspectedInstances.isSuspicion(change.check()) && change.at().isAfter(oldest)) {
+                crashed.putIfAbsent(change.key(), change.at());
+            } else if (crashed.remove(change.key()) == null && change.before() == null) {
+                crashed.pollFirstEntry();
+            }
+        }
+        return List.copyOf(crashed.values());
     }
 
     @Override

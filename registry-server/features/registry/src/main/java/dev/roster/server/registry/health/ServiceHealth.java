@@ -39,11 +39,28 @@ public record ServiceHealth(ServiceKey key, @Nullable HealthIssue concern, int i
 
     /** Returns the health of this service, which has no instance, while others call it. */
     ServiceHealth calledBy(List<String> callers) {
-        boolean lost = concern != null && concern.kind() == HealthIssue.Kind.LOST;
-        return new ServiceHealth(key,
-                new HealthIssue(lost ? HealthIssue.Kind.LOST : HealthIssue.Kind.MISSING, 0, 0, null, "", null, null,
-                        List.of(), callers),
-                instances, healthy, versions, zones, changedAt, owner, words, addresses, originalName);
+        return with(concern != null && concern.kind() == HealthIssue.Kind.LOST
+                ? new HealthIssue(HealthIssue.Kind.LOST, 0, 0, null, "", null, concern.since(), List.of(), callers,
+                        concern.crashed())
+                : new HealthIssue(HealthIssue.Kind.MISSING, 0, 0, null, "", null, null, List.of(), callers, false));
+    }
+
+    /** Returns its health in view of the instances that have left, which the registry no longer has. */
+    ServiceHealth after(InstanceHistory.Loss loss) {
+        if (concern != null && concern.kind() == HealthIssue.Kind.LOST) {
+            return with(new HealthIssue(HealthIssue.Kind.LOST, 0, 0, null, "", null, loss.last().at(), List.of(),
+                    List.of(), loss.last().isCrash()));
+        }
+        int missing = loss.unreplaced().size();
+        return missing == 0 || need() == Need.ATTENTION
+                ? this
+                : with(new HealthIssue(HealthIssue.Kind.WARNING, missing, instances + missing, null, "", null,
+                        loss.unreplaced().getFirst(), List.of(), List.of(), true));
+    }
+
+    private ServiceHealth with(HealthIssue issue) {
+        return new ServiceHealth(key, issue, instances, healthy, versions, zones, changedAt, owner, words, addresses,
+                originalName);
     }
 
     /**

@@ -56,7 +56,7 @@ class HealthSurveyTest {
     private final InstanceHealth health = new InstanceHealth(local.store, local.clock, new Random(2));
     private final OperatorActions actions = new OperatorActions(local.store, local.clock);
     private final HealthSurvey survey = new HealthSurvey(local.store, new MissingServices(local.clock),
-            new LostConnections(local.clock));
+            new LostConnections(local.clock), new InstanceHistory(local.store, local.clock));
 
     @AfterEach
     void close() {
@@ -217,11 +217,13 @@ class HealthSurveyTest {
             register(service, "a", InstanceStatus.DOWN, null);
             assertThat(survey.byName(NAMESPACE))
                     .isEqualTo(new HealthSurvey(local.store, new MissingServices(local.clock),
-                            new LostConnections(local.clock)).byName(NAMESPACE));
+                            new LostConnections(local.clock), new InstanceHistory(local.store, local.clock))
+                            .byName(NAMESPACE));
             catalog.deregister(EDITOR, key(service, "a"));
             assertThat(survey.byName(NAMESPACE))
                     .isEqualTo(new HealthSurvey(local.store, new MissingServices(local.clock),
-                            new LostConnections(local.clock)).byName(NAMESPACE));
+                            new LostConnections(local.clock), new InstanceHistory(local.store, local.clock))
+                            .byName(NAMESPACE));
         }
     }
 
