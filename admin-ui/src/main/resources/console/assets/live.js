@@ -38,7 +38,7 @@
       || [...region.querySelectorAll('input, textarea')].some(changed)
       || [...region.querySelectorAll('details[open]')].some(details => opened.has(details));
   const paused = () => !wanted || Date.now() - touched > IDLE || Date.now() - pointed < PERIOD
-      || !(document.getSelection()?.isCollapsed ?? true) || regions(document).some(inUse);
+      || (toggle && !(document.getSelection()?.isCollapsed ?? true)) || regions(document).some(inUse);
 
   function show() {
     if (!toggle) return;

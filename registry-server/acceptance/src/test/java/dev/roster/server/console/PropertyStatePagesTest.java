@@ -85,7 +85,8 @@ class PropertyStatePagesTest extends CatalogTest {
         open("/releases/orders/2");
         assertThat(textsOf(".gray-warning")).containsExactly(
                 "Step 1 names instances that are neither registered nor reporting: typo",
-                "Step 1 has reached no reporting client.");
+                "Step 1 has reached no reporting client. If no running client matches its names, labels and"
+                        + " addresses, waiting does not help.");
         open("");
         assertThat(textOf("main")).contains("Step 1 has reached no reporting client.");
 

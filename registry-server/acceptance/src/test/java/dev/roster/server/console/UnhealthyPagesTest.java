@@ -45,7 +45,8 @@ class UnhealthyPagesTest extends ConsoleTest {
             assertThat(text("#timeline")).contains("b crashed or became unreachable", "a stopped or was removed",
                     "a registered Down unhealthy: db");
         });
-        assertThat(text("#verdict")).isEqualTo("The service has lost its last instance.");
+        assertThat(text("#verdict"))
+                .isEqualTo("The service has lost its last instance, which crashed or became unreachable.");
         open("");
         assertThat(text("main")).contains("1 thing needs attention", "had 1 instance crash or become unreachable",
                 "had 1 instance stopped or removed");

@@ -152,6 +152,15 @@ class CauseChangesTest {
         assertThat(diagnosis().cause().kind()).isEqualTo(Cause.Kind.ROTATION);
     }
 
+    @Test
+    void theRoutingItemOfAnotherServiceIsThatOfADependency() {
+        ItemKey routing = new ItemKey(NamespaceName.DEFAULT, new ItemName("roster.routing.inventory"));
+        serve(5, Map.of(routing.toString(), 1L), 0);
+
+        assertThat(ApplicationScope.of(local.store.view(), ORDERS, requests).items()).containsEntry(routing,
+                ApplicationScope.Relation.DEPENDENCY);
+    }
+
     private void markRestore() {
         Outcome.await(local.store.commit(Txn.when(List.of(), new Operation.PutKey(RestoreMark.KEY,
                 RestoreMark.next(local.store.view(), "backup", local.clock.instant(), 0, local.clock.instant())))));

@@ -388,6 +388,27 @@ class CrashDetectorTest {
         }
     }
 
+    @Test
+    void aCrashNeedsAttentionUntilAnotherInstanceRegisters() {
+        InstanceHistory history = new InstanceHistory(local.store, local.clock);
+        history.follow();
+        HealthSurvey survey = new HealthSurvey(local.store, new MissingServices(local.clock), lost, history);
+        register(3);
+        connect(one, 2).ended(true);
+        for (int i = 0; i < 6; i++) {
+            pass(TTL.dividedBy(2));
+            register(2);
+            history.follow();
+        }
+        assertThat(listed()).hasSize(2);
+        assertThat(survey.byNeed(APPLICATION, ORDERS.namespace()).getFirst().concern().text())
+                .startsWith("1 of 3 instances crashed");
+
+        register(key(3));
+
+        assertThat(survey.byNeed(APPLICATION, ORDERS.namespace()).getFirst().concern()).isNull();
+    }
+
     private void crashAtOnce(int id) {
         register(key(id));
         connect(one, id).ended(true);
