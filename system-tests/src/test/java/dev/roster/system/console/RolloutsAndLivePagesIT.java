@@ -58,7 +58,7 @@ class RolloutsAndLivePagesIT {
 
         console.open(HERE + "/apps/till");
         assertThat(console.main().locator(".log-level")).containsText("On all instances. For 10 min");
-        console.press("End now: com.shop");
+        console.click(console.main().locator(".log-level button"));
         assertThat(console.main().locator(".log-level")).hasCount(0);
     }
 
