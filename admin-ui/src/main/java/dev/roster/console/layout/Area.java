@@ -16,7 +16,7 @@ enum Area {
     CONFIGS("c", true, "editor", "effective", "compare", "imports", "exports", "copies", "git",
             "plain-passwords", "secrets"), FLAGS("v", true),
     /** What is not live for all yet, and what has happened. */
-    CHANGES("h", true, "releases", "emergencies", "replace"), ACTIVITY("y", true, "undo"),
+    CHANGES("h", true, "releases", "rollouts", "emergencies", "replace"), ACTIVITY("y", true, "undo"),
     /** What programs store. */
     KEYS("k", true), COORDINATION("l", true),
     /** The administration of a namespace. */
