@@ -1,7 +1,7 @@
 package dev.roster.console.layout;
 
 import dev.roster.console.session.ConsoleSession;
-import jakarta.servlet.http.Cookie;
+import dev.roster.console.session.Cookies;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -13,7 +13,6 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.FlashMap;
 import org.springframework.web.servlet.FlashMapManager;
-import org.springframework.web.util.WebUtils;
 
 /**
  * Carries the attributes of {@link Flash} across a redirect in a cookie, so that any member can show them. The cookie is
@@ -34,12 +33,9 @@ final class FlashCookie implements FlashMapManager {
 
     @Override
     public @Nullable FlashMap retrieveAndUpdate(HttpServletRequest request, HttpServletResponse response) {
-        Cookie cookie = WebUtils.getCookie(request, NAME);
-        if (cookie == null) {
-            return null;
-        }
-        Optional<byte[]> plain = ConsoleSession.of(request)
-                .flatMap(session -> session.decrypt(purpose(request.getRequestURI()), cookie.getValue()));
+        String cookie = Cookies.value(request, NAME);
+        Optional<byte[]> plain = ConsoleSession.of(request).filter(_ -> !cookie.isEmpty())
+                .flatMap(session -> session.decrypt(purpose(request.getRequestURI()), cookie));
         if (plain.isEmpty()) {
             return null;
         }

@@ -1,10 +1,11 @@
 package dev.roster.console.layout;
 
+import dev.roster.console.session.Cookies;
 import dev.roster.console.session.Destination;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -29,10 +30,12 @@ class PreferencesController {
             Languages.find(language).ifPresent(found -> languages.setLocale(request, response, found));
         }
         if (theme != null) {
-            response.addHeader(HttpHeaders.SET_COOKIE, Theme.named(theme).cookie(request).toString());
+            Theme chosen = Theme.named(theme);
+            response.addCookie(Cookies.of(Theme.COOKIE, chosen.key(), "/",
+                    chosen == Theme.AUTO ? Duration.ZERO : Languages.COOKIE_AGE, request));
         }
         if (zone != null) {
-            response.addHeader(HttpHeaders.SET_COOKIE, Zones.cookie(zone, request).toString());
+            response.addCookie(Cookies.of(Zones.COOKIE, Zones.named(zone).getId(), "/", Languages.COOKIE_AGE, request));
         }
         return "redirect:" + Destination.checkedForStrangers(to);
     }

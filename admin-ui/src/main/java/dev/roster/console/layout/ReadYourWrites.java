@@ -3,6 +3,7 @@ package dev.roster.console.layout;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.session.ConsoleUser;
+import dev.roster.console.session.Cookies;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

@@ -9,9 +9,9 @@ import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.GatewayException;
 import dev.roster.console.gateway.ServerLink;
 import dev.roster.console.session.ConsoleUser;
+import dev.roster.console.session.Cookies;
 import dev.roster.console.session.PresentRights;
 import dev.roster.console.session.Rights;
-import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
@@ -24,8 +24,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.env.PropertyResolver;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.ResponseCookie;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.bind.annotation.ControllerAdvice;
@@ -33,7 +31,6 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 import org.springframework.web.util.UriComponentsBuilder;
-import org.springframework.web.util.WebUtils;
 
 /** Builds the frame of each page. Models get it by themselves; who renders an error asks for it. */
 @ControllerAdvice("dev.roster.console")
@@ -72,8 +69,7 @@ public class Shells {
         }
         String namespace = namespace(request, rights);
         if (user != null && !namespace.equals(lastNamespace(request))) {
-            response.addHeader(HttpHeaders.SET_COOKIE, ResponseCookie.from(LAST_NAMESPACE, namespace).path("/")
-                    .httpOnly(true).secure(request.isSecure()).sameSite("Strict").build().toString());
+            response.addCookie(Cookies.of(LAST_NAMESPACE, namespace, "/", null, request));
         }
         return shell(request, user, rights, namespace,
                 () -> user != null && rights.get().enter(namespace) ? counts(user, namespace) : Optional.empty());
@@ -127,8 +123,8 @@ public class Shells {
     }
 
     private static String lastNamespace(HttpServletRequest request) {
-        Cookie cookie = WebUtils.getCookie(request, LAST_NAMESPACE);
-        return cookie != null && isNamespace(cookie.getValue()) ? cookie.getValue() : DEFAULT_NAMESPACE;
+        String last = Cookies.value(request, LAST_NAMESPACE);
+        return isNamespace(last) ? last : DEFAULT_NAMESPACE;
     }
 
     private String apiUrl(HttpServletRequest request) {

@@ -90,13 +90,9 @@ final class AttemptCookie {
 
     private static void add(String name, String value, Duration lifetime, HttpServletRequest request,
             HttpServletResponse response) {
-        Cookie cookie = new Cookie(name, value);
-        cookie.setPath(request.getContextPath() + PATH);
-        cookie.setHttpOnly(true);
-        cookie.setSecure(request.isSecure());
+        Cookie cookie = Cookies.of(name, value, request.getContextPath() + PATH, lifetime, request);
         // The way back begins at another site.
         cookie.setAttribute("SameSite", "Lax");
-        cookie.setMaxAge((int) lifetime.toSeconds());
         response.addCookie(cookie);
     }
 }

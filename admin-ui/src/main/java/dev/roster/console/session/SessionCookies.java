@@ -5,8 +5,10 @@ import dev.roster.console.provider.ProviderException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
@@ -14,7 +16,6 @@ import org.springframework.security.core.context.DeferredSecurityContext;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.web.context.SecurityContextRepository;
-import org.springframework.web.util.WebUtils;
 
 /** Connects the session cookie with Spring Security, in place of the servlet container's sessions. */
 public final class SessionCookies implements SecurityContextRepository {
@@ -39,7 +40,7 @@ public final class SessionCookies implements SecurityContextRepository {
         secret(request).ifPresent(sessions::end);
         request.setAttribute(ConsoleSession.ATTRIBUTE, session);
         SecurityContextHolder.setContext(context(request));
-        response.addCookie(cookie(session.secret().text(), -1, request));
+        response.addCookie(cookie(session.secret().text(), null, request));
     }
 
     /** Ends the session of a request on all members. */
@@ -47,7 +48,7 @@ public final class SessionCookies implements SecurityContextRepository {
         secret(request).ifPresent(sessions::end);
         request.removeAttribute(ConsoleSession.ATTRIBUTE);
         SecurityContextHolder.clearContext();
-        response.addCookie(cookie("", 0, request));
+        response.addCookie(cookie("", Duration.ZERO, request));
     }
 
     /** Spring Security calls it after a sign-in by the form, and with an empty context after a sign-out. */
@@ -103,17 +104,11 @@ public final class SessionCookies implements SecurityContextRepository {
     }
 
     private Optional<SessionSecret> secret(HttpServletRequest request) {
-        return Optional.ofNullable(WebUtils.getCookie(request, COOKIE)).map(Cookie::getValue).flatMap(sessions::parse);
+        return sessions.parse(Cookies.value(request, COOKIE));
     }
 
-    /** {@code server.servlet.session.cookie.secure} makes it secure behind a proxy that does not forward the scheme. */
-    private static Cookie cookie(String value, int maxAge, HttpServletRequest request) {
-        Cookie cookie = new Cookie(COOKIE, value);
-        cookie.setPath(request.getContextPath().isEmpty() ? "/" : request.getContextPath());
-        cookie.setHttpOnly(true);
-        cookie.setSecure(request.isSecure() || request.getServletContext().getSessionCookieConfig().isSecure());
-        cookie.setAttribute("SameSite", "Strict");
-        cookie.setMaxAge(maxAge);
-        return cookie;
+    private static Cookie cookie(String value, @Nullable Duration lifetime, HttpServletRequest request) {
+        return Cookies.of(COOKIE, value, request.getContextPath().isEmpty() ? "/" : request.getContextPath(), lifetime,
+                request);
     }
 }
