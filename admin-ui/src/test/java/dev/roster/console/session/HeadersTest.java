@@ -53,7 +53,7 @@ class HeadersTest extends PageTest {
         assertThat(browser.header("Cache-Control")).isEqualTo("no-cache");
         assertThat(browser.header("Last-Modified")).isEmpty();
         String tag = browser.header("ETag");
-        assertThat(tag).matches("\"[0-9a-f]{24}\"");
+        assertThat(tag).matches("\"[0-9a-f]{32}\"");
 
         browser.with("If-None-Match", tag).get("/console/assets/base.css");
         assertThat(browser.status()).isEqualTo(304);
