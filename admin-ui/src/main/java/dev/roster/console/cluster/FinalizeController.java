@@ -4,8 +4,8 @@ import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
-import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Forms;
 import dev.roster.console.session.Rights;
 import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
@@ -32,14 +32,8 @@ class FinalizeController {
     @PostMapping
     String finalizeUpgrade(Rights rights, Api api, Model model, HttpServletResponse response,
             WayBack back, RedirectAttributes redirect) {
-        try {
-            api.tell(ApiCall.post("/cluster/finalize"));
-        } catch (RefusedException e) {
-            if (e.status() != 409) {
-                throw e;
-            }
-            response.setStatus(e.status());
-            return preview(rights, api, model.addAttribute("refusal", e.problem()));
+        if (!Forms.carryOut(ApiCall.post("/cluster/finalize"), api, model, response)) {
+            return preview(rights, api, model);
         }
         Flash.done(redirect, "cluster.finalize.done");
         return back.or("/console/cluster");

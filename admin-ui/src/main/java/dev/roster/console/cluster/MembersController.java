@@ -4,13 +4,12 @@ import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
-import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Forms;
 import dev.roster.console.session.Rights;
 import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
-import java.util.Set;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -56,14 +55,8 @@ class MembersController {
         if (change == null) {
             return BACK;
         }
-        try {
-            api.tell(change.call(member.strip()).patient(PATIENCE));
-        } catch (RefusedException e) {
-            if (!Set.of(400, 404, 409).contains(e.status())) {
-                throw e;
-            }
-            response.setStatus(e.status());
-            return preview(what, member, rights, api, model.addAttribute("refusal", e.problem()));
+        if (!Forms.carryOut(change.call(member.strip()).patient(PATIENCE), api, model, response)) {
+            return preview(what, member, rights, api, model);
         }
         String done = "cluster." + change.key() + ".done";
         Flash.done(redirect, done, member.strip());

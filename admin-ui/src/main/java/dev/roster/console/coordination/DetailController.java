@@ -11,11 +11,11 @@ import dev.roster.api.coordination.QueueState;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Slice;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
-import java.util.function.Supplier;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -68,55 +68,35 @@ class DetailController {
         };
     }
 
-    /** Leads from a name that was typed to the page on which its semaphore is made. */
-    @GetMapping("/semaphores")
-    String findSemaphore(@RequestParam(defaultValue = "") String name, RedirectAttributes redirect) {
-        if (name.isBlank()) {
-            return "redirect:/console/ns/{ns}/coordination?show=semaphores";
-        }
-        redirect.addAttribute("name", name.strip());
-        return "redirect:/console/ns/{ns}/coordination/semaphores/{name}";
-    }
-
-    @PostMapping("/semaphores/{name}")
-    String setPermits(@PathVariable String ns, @PathVariable String name, @RequestParam(defaultValue = "") String value,
-            Rights rights, Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
-        Supplier<ApiCall> call = () -> ApiCall.put(Topic.SEMAPHORES.resource(), ns, name)
-                .body(new LimitRequest(Integer.valueOf(value.strip())));
-        if (!set(call, api, model, response)) {
-            return show(ns, Topic.SEMAPHORES.key(), name, 1, rights, api, model.addAttribute("typed", value));
-        }
-        Flash.done(redirect, "coord.permits.done", name, value.strip());
-        return "redirect:" + Topic.SEMAPHORES.page(ns, name);
-    }
-
-    /** @param seen the value that the form showed: a counter that has moved since is left alone */
-    @PostMapping("/counters/{name}")
-    String setCounter(@PathVariable String ns, @PathVariable String name, @RequestParam(defaultValue = "") String value,
-            @RequestParam long seen, @RequestParam(defaultValue = "") String reason, Rights rights, Api api,
-            Model model,
+    /**
+     * Sets the permits of a semaphore, which creates it, or the value of a counter.
+     *
+     * @param seen the value that the form of a counter showed: one that has moved since is left alone
+     */
+    @PostMapping("/{topic}")
+    String set(@PathVariable String ns, @PathVariable String topic, @RequestParam String name,
+            @RequestParam(defaultValue = "") String value, @RequestParam(defaultValue = "0") long seen,
+            @RequestParam(defaultValue = "") String reason, Rights rights, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
-        Supplier<ApiCall> call = () -> ApiCall.put(Topic.COUNTERS.resource(), ns, name).query("reason", reason.strip())
-                .body(new CounterRequest(Long.valueOf(value.strip()), seen));
-        if (!Question.isReason(reason)) {
-            response.setStatus(400);
-            model.addAttribute("flaw", "coord.reason.missing");
-        } else if (set(call, api, model, response)) {
-            Flash.done(redirect, "coord.counter.done", name, value.strip());
-            return "redirect:" + Topic.COUNTERS.page(ns, name);
-        }
-        model.addAttribute("typed", value).addAttribute("reason", reason);
-        return show(ns, Topic.COUNTERS.key(), name, 1, rights, api, model);
-    }
-
-    private static boolean set(Supplier<ApiCall> call, Api api, Model model, HttpServletResponse response) {
+        Topic kind = Topic.of(topic, List.of(Topic.SEMAPHORES, Topic.COUNTERS));
+        boolean counter = kind == Topic.COUNTERS;
         try {
-            return Question.carryOut(call.get(), api, model, response);
-        } catch (NumberFormatException e) {
+            ApiCall put = ApiCall.put(kind.resource(), ns, name);
+            ApiCall call = counter
+                    ? put.query("reason", reason.strip()).body(new CounterRequest(Long.valueOf(value.strip()), seen))
+                    : put.body(new LimitRequest(Integer.valueOf(value.strip())));
+            if (counter && !Question.isReason(reason)) {
+                response.setStatus(400);
+                model.addAttribute("flaw", "coord.reason.missing");
+            } else if (Forms.carryOut(call, api, model, response)) {
+                Flash.done(redirect, counter ? "coord.counter.done" : "coord.permits.done", name, value.strip());
+                return "redirect:" + kind.page(ns, name);
+            }
+        } catch (NumberFormatException _) {
             response.setStatus(400);
             model.addAttribute("flaw", "coord.no-number");
-            return false;
         }
+        return show(ns, topic, name, 1, rights, api, model.addAttribute("typed", value).addAttribute("reason", reason));
     }
 
     private static Sentence verdict(Topic topic, ClaimQueue line) {

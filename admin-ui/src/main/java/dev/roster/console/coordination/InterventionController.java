@@ -10,6 +10,7 @@ import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Forms;
 import dev.roster.console.session.Rights;
 import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
@@ -114,7 +115,7 @@ class InterventionController {
             } else if (question.needsReason() && !Question.isReason(reason)) {
                 response.setStatus(400);
                 model.addAttribute("flaw", "coord.reason.missing");
-            } else if (Question.carryOut(question.call().query("reason", question.needsReason() ? reason : null), api,
+            } else if (Forms.carryOut(question.call().query("reason", question.needsReason() ? reason : null), api,
                     model, response)) {
                 Flash.done(redirect, question.key() + ".done", question.name());
                 return new WayBack(web.getRequest(), response).or(back,

@@ -5,14 +5,9 @@ import dev.roster.api.coordination.BarrierPhase;
 import dev.roster.api.coordination.ClaimQueue;
 import dev.roster.api.coordination.CoordinationSession;
 import dev.roster.client.ApiCall;
-import dev.roster.console.gateway.Api;
-import dev.roster.console.gateway.RefusedException;
-import jakarta.servlet.http.HttpServletResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import org.springframework.ui.Model;
 
 /**
  * Something that cannot be taken back, with what it would do.
@@ -80,20 +75,5 @@ record Question(String key, String name, List<Sentence> consequences, String see
 
     static boolean isReason(String text) {
         return !text.isBlank() && text.length() <= MAX_REASON_CHARACTERS;
-    }
-
-    /** Makes a change and says whether it was made. A refusal that its form can explain goes into the model. */
-    static boolean carryOut(ApiCall change, Api api, Model model, HttpServletResponse response) {
-        try {
-            api.tell(change);
-            return true;
-        } catch (RefusedException e) {
-            if (!Set.of(400, 404, 409, 412).contains(e.status())) {
-                throw e;
-            }
-            response.setStatus(e.status());
-            model.addAttribute("refusal", e.problem());
-            return false;
-        }
     }
 }

@@ -1,7 +1,10 @@
 package dev.roster.console.layout;
 
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
@@ -26,5 +29,20 @@ public final class Forms {
         }
         response.setStatus(refusal.status());
         model.addAttribute("problem", refusal.problem());
+    }
+
+    /** Makes a change, and returns whether it was made. A refusal that its form can explain becomes {@code refusal}. */
+    public static boolean carryOut(ApiCall change, Api api, Model model, HttpServletResponse response) {
+        try {
+            api.tell(change);
+            return true;
+        } catch (RefusedException e) {
+            if (!Set.of(400, 404, 409, 412).contains(e.status())) {
+                throw e;
+            }
+            response.setStatus(e.status());
+            model.addAttribute("refusal", e.problem());
+            return false;
+        }
     }
 }

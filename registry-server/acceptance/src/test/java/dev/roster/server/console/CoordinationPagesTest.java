@@ -81,8 +81,7 @@ class CoordinationPagesTest extends ConsoleTest {
     void makesASemaphoreAndKeepsThePermitsThatAreHeld() {
         signInAsAdmin();
         open("/coordination?show=semaphores");
-        press("Create…", Map.of("name", "bank"));
-        press("Set permits", Map.of("value", "2"));
+        press("Create", Map.of("name", "bank", "value", "2"));
         claim("semaphores/bank", "payments-1");
         claim("semaphores/bank", "payments-2");
 
