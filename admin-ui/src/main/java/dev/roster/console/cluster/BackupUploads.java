@@ -18,7 +18,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
+import org.springframework.web.server.ResponseStatusException;
 
 /**
  * Receives backups from browsers, one at a time. A file is in the container's directory for temporary files for the time
@@ -56,30 +58,17 @@ final class BackupUploads {
         String of(Received upload) throws IOException;
     }
 
-    /** A file was not taken. The message is the key of the text that says why. */
-    static final class NotTakenException extends Exception {
-
-        private static final long serialVersionUID = 1;
-
-        private final int status;
-
-        NotTakenException(String key, int status) {
-            super(key);
-            this.status = status;
-        }
-
-        int status() {
-            return status;
-        }
-    }
-
-    /** Receives the file of a form, returns what {@code use} does, and deletes the file. */
-    String receive(HttpServletRequest request, Use use) throws IOException, NotTakenException {
+    /**
+     * Receives the file of a form, returns what {@code use} does, and deletes the file.
+     *
+     * @throws ResponseStatusException if the file is not taken; its reason is the key of a text
+     */
+    String receive(HttpServletRequest request, Use use) throws IOException {
         if (request.getContentLengthLong() > MAX_BYTES) {
-            throw new NotTakenException("cluster.file.too-large", 413);
+            throw new ResponseStatusException(HttpStatus.CONTENT_TOO_LARGE, "cluster.file.too-large");
         }
         if (!turn.tryAcquire()) {
-            throw new NotTakenException("cluster.file.busy", 409);
+            throw new ResponseStatusException(HttpStatus.CONFLICT, "cluster.file.busy");
         }
         try {
             return withFile(request, use);
@@ -88,7 +77,7 @@ final class BackupUploads {
         }
     }
 
-    private static String withFile(HttpServletRequest request, Use use) throws IOException, NotTakenException {
+    private static String withFile(HttpServletRequest request, Use use) throws IOException {
         Path directory = ((File) request.getServletContext().getAttribute(ServletContext.TEMPDIR)).toPath()
                 .toAbsolutePath();
         Path file = Files.createTempFile(Files.createDirectories(directory), "upload", ".backup");
@@ -101,15 +90,15 @@ final class BackupUploads {
         }
     }
 
-    private static Part filePart(HttpServletRequest request, Path directory) throws IOException, NotTakenException {
+    private static Part filePart(HttpServletRequest request, Path directory) throws IOException {
         long room = Math.min(MAX_BYTES, Files.getFileStore(directory).getUsableSpace() / COPIES);
         if (Math.max(1, request.getContentLengthLong()) > room) {
-            throw new NotTakenException("cluster.file.no-room", 413);
+            throw new ResponseStatusException(HttpStatus.CONTENT_TOO_LARGE, "cluster.file.no-room");
         }
         request.setAttribute(LIMITS, new MultipartConfigElement(directory.toString(), room, room, 1));
         Part part = part(request, "file");
         if (part == null || part.getSize() == 0) {
-            throw new NotTakenException("cluster.file.missing", 400);
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST, "cluster.file.missing");
         }
         return part;
     }

@@ -25,6 +25,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
@@ -56,20 +57,16 @@ class RestoreController {
         return VIEW;
     }
 
-    @PostMapping("/file")
-    String inspect(Rights rights, ConsoleUser user, Api api, HttpServletRequest request, HttpServletResponse response,
-            Model model) throws IOException {
-        rights.requireEverywhere(Permission.ADMINISTER);
-        return receive(request, response, model, upload -> describe(upload, user, api, model));
-    }
-
-    /** @param seen the hash of the file whose contents were shown */
+    /** @param seen the hash of the file whose contents were shown; empty in the first step, which only shows them */
     @PostMapping
     String restore(@RequestParam(defaultValue = "") String seen, Rights rights, ConsoleUser user, Api api,
             HttpServletRequest request, HttpServletResponse response, Model model, RedirectAttributes redirect)
             throws IOException {
         rights.requireEverywhere(Permission.ADMINISTER);
         return receive(request, response, model, upload -> {
+            if (seen.isEmpty()) {
+                return describe(upload, user, api, model);
+            }
             if (!upload.sha256().equals(seen)) {
                 response.setStatus(409);
                 return describe(upload, user, api, model.addAttribute("flaw", "cluster.file.other"));
@@ -99,9 +96,9 @@ class RestoreController {
             throws IOException {
         try {
             return uploads.receive(request, use);
-        } catch (BackupUploads.NotTakenException e) {
-            response.setStatus(e.status());
-            model.addAttribute("flaw", e.getMessage());
+        } catch (ResponseStatusException e) {
+            response.setStatus(e.getStatusCode().value());
+            model.addAttribute("flaw", e.getReason());
         } catch (RefusedException e) {
             explain(e, response, model);
         }

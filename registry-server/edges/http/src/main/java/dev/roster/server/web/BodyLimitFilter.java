@@ -71,7 +71,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
     private static boolean isBackup(HttpServletRequest request) {
         return switch (request.getRequestURI()) {
             case "/api/v1/cluster/restore", "/api/v1/cluster/backup/inspection" -> true;
-            case "/console/cluster/restore", "/console/cluster/restore/file" -> is(request, "multipart/form-data");
+            case "/console/cluster/restore" -> is(request, "multipart/form-data");
             default -> false;
         };
     }
