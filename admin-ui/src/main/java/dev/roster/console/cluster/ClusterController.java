@@ -14,7 +14,6 @@ import dev.roster.console.layout.Download;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.session.Rights;
-import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.ZoneOffset;
@@ -38,7 +37,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/console/cluster")
 class ClusterController {
 
-    private static final ApiCall LEASES = ApiCall.get("/cluster/leases");
     private static final int SHOWN_BACKUPS = 3;
 
     /** The server looks at 5,000 entries of the audit log for each, and the page is asked for every few seconds. */
@@ -87,24 +85,10 @@ class ClusterController {
         return "redirect:/console/cluster";
     }
 
-    @GetMapping("/leases")
-    String previewRelease(Rights rights, Api api, Model model) {
-        rights.requireEverywhere(Permission.ADMINISTER);
-        model.addAttribute("leases", api.ask(LEASES, LeaseStatus.class));
-        return "console/cluster/leases";
-    }
-
-    @PostMapping("/leases")
-    String release(Api api, WayBack back, RedirectAttributes redirect) {
-        api.tell(ApiCall.post("/cluster/leases/release"));
-        Flash.done(redirect, "cluster.release.done");
-        return back.or("/console/cluster");
-    }
-
     /** Null if the leader has gone just now. */
     private static @Nullable LeaseStatus leasesIfTold(Api api) {
         try {
-            return api.ask(LEASES, LeaseStatus.class);
+            return api.ask(ApiCall.get("/cluster/leases"), LeaseStatus.class);
         } catch (GatewayException e) {
             return null;
         }

@@ -218,7 +218,7 @@ class ConsolePagesTest extends ServerTest {
 
     /** Every page that can be asked for, with every value that it can be about. */
     private List<String> pages() {
-        List<String> pages = new ArrayList<>();
+        List<String> pages = new ArrayList<>(List.of("/console/cluster/finalize", "/console/cluster/leases"));
         requestMappingHandlerMapping.getHandlerMethods().forEach((info, method) -> {
             Set<RequestMethod> methods = info.getMethodsCondition().getMethods();
             if (isOfConsole(method) && (methods.isEmpty() || methods.contains(RequestMethod.GET))) {
