@@ -16,11 +16,11 @@ import dev.roster.console.layout.Moments;
 import dev.roster.console.layout.Slice;
 import dev.roster.console.session.ConsoleUser;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -71,29 +71,17 @@ class ChangeSetController {
         model.addAttribute("set", set).addAttribute("progress", progress).addAttribute("views", views);
         model.addAttribute("question", progress.offers(step, item) ? step : null).addAttribute("item", item);
         model.addAttribute("impact", progress.finished() ? Impact.NONE : DraftView.impact(set, drafts, api));
-        GrayRelease release = set.drafts().isEmpty() ? release(ns, set, api).orElse(null) : null;
-        model.addAttribute("release", release).addAttribute("nothingInEffect",
-                release != null && wasStopped(ns, set, api));
+        // Routing rules and some new items have no release. Those of one change end together, so one stands for all.
+        List<GrayRelease> releases = set.published().stream().filter(_ -> set.drafts().isEmpty())
+                .sorted(Comparator.comparing(one -> one.version() == 1))
+                .limit(MAX_RELEASE_LOOKUPS)
+                .flatMap(one -> api.find(ApiCall.get(ReleaseController.RELEASE, ns, one.name(), one.version()),
+                        GrayRelease.class, "gray-release-not-found").stream())
+                .toList();
+        model.addAttribute("release", releases.isEmpty() ? null : releases.getFirst());
+        model.addAttribute("nothingInEffect", releases.size() == set.published().size() && releases.stream().allMatch(
+                one -> one.status() == GrayRelease.Status.ABORTED || one.status() == GrayRelease.Status.ROLLED_BACK));
         return "console/changes/set";
-    }
-
-    /** Returns whether all that it has published were gray releases that ended without a promotion. */
-    private static boolean wasStopped(String ns, ChangeSet set, Api api) {
-        return set.published().size() <= MAX_RELEASE_LOOKUPS && set.published().stream()
-                .allMatch(one -> release(ns, one.name(), one.version(), api).map(GrayRelease::status)
-                        .filter(Set.of(GrayRelease.Status.ABORTED, GrayRelease.Status.ROLLED_BACK)::contains)
-                        .isPresent());
-    }
-
-    /** The releases of one change end together, so one stands for all. Routing rules and some new items have none. */
-    private static Optional<GrayRelease> release(String ns, ChangeSet set, Api api) {
-        return set.published().stream().filter(one -> one.version() > 1).limit(MAX_RELEASE_LOOKUPS)
-                .flatMap(one -> release(ns, one.name(), one.version(), api).stream()).findFirst();
-    }
-
-    private static Optional<GrayRelease> release(String ns, String item, long version, Api api) {
-        return api.find(ApiCall.get(ReleaseController.RELEASE, ns, item, version), GrayRelease.class,
-                "gray-release-not-found");
     }
 
     @PostMapping

@@ -7,7 +7,6 @@ import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.http.HttpStatus;
@@ -18,9 +17,6 @@ import org.springframework.http.HttpStatus;
 record Documents(String ns, Api api) {
     /** Names of items, as far as it takes to put one that a form has sent into a path. */
     static final String NAME = "[A-Za-z0-9][\\w.-]*";
-
-    /** The longest history that a namespace may keep. */
-    private static final int VERSIONS = 1000;
 
     /** Nothing if the item does not exist. */
     Optional<ConfigItem> current(String item) {
@@ -40,10 +36,10 @@ record Documents(String ns, Api api) {
         if (version == 0) {
             return Optional.of("");
         }
-        ApiCall history = ApiCall.get("/namespaces/{namespace}/configs/{item}/versions", ns, item).query("limit",
-                VERSIONS);
-        return ifThere(() -> api.list(history, ConfigVersion.class).items()).orElse(List.of()).stream()
-                .filter(each -> each.version() <= version && each.action() != ConfigVersion.Action.STAGED).findFirst()
+        return ifThere(() -> api
+                .all(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions", ns, item), ConfigVersion.class)
+                .filter(each -> each.version() <= version && each.action() != ConfigVersion.Action.STAGED).findFirst())
+                .orElse(Optional.empty())
                 .flatMap(each -> version(item, each.action() == ConfigVersion.Action.DELETED ? 0 : each.version()));
     }
 

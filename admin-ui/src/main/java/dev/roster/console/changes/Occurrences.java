@@ -41,8 +41,7 @@ record Occurrences(List<Item> items, int similar, List<String> rejected, @Nullab
         }
     }
 
-    /** Looks in the items whose names come after {@code after}. */
-    static Occurrences find(String ns, Replacement replacement, String after, Rights rights, Api api) {
+    static Occurrences find(String ns, Replacement replacement, Rights rights, Api api) {
         NavigableSet<String> names = new TreeSet<>();
         String cursor = null;
         int searches = 0;
@@ -50,7 +49,8 @@ record Occurrences(List<Item> items, int similar, List<String> rejected, @Nullab
             Page<ConfigHit> page = api.list(ApiCall.get("/config-search").query("namespace", ns)
                     .query("text", replacement.value()).query("limit", HITS_A_SEARCH).query("cursor", cursor),
                     ConfigHit.class);
-            page.items().stream().map(ConfigHit::name).filter(name -> name.compareTo(after) > 0).forEach(names::add);
+            page.items().stream().map(ConfigHit::name).filter(name -> name.compareTo(replacement.after()) > 0)
+                    .forEach(names::add);
             cursor = page.nextCursor();
         } while (cursor != null && ++searches < MAX_SEARCHES);
         return read(names, cursor == null, replacement, rights, new Documents(ns, api));

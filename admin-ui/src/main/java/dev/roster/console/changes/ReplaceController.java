@@ -15,7 +15,6 @@ import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -26,6 +25,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -39,49 +39,34 @@ class ReplaceController {
     /** An item and the version of it that the preview showed. */
     private static final Pattern CHOSEN = Pattern.compile("(" + Documents.NAME + ")@(\\d{1,18})");
 
-    /**
-     * What is asked for.
-     *
-     * @param with null until the user has said it; may be empty
-     * @param after the item behind which to look, null to begin
-     */
-    record Wish(@Nullable String value, @Nullable String with, @Nullable Boolean inside, @Nullable String after) {
-        Replacement replacement() {
-            String old = Objects.requireNonNullElse(value, "");
-            return new Replacement(old, Objects.requireNonNullElse(with, old), Boolean.TRUE.equals(inside));
-        }
-    }
-
     @GetMapping
-    String preview(@PathVariable String ns, Wish wish, Rights rights, Api api, Model model) {
+    String preview(@PathVariable String ns, @ModelAttribute("wish") Replacement wish, Rights rights, Api api,
+            Model model) {
         rights.require(Permission.EDIT_ITEMS, ns, "");
-        Replacement replacement = wish.replacement();
-        model.addAttribute("changing", !replacement.with().equals(replacement.value()));
-        if (replacement.valid()) {
-            Occurrences found = Occurrences.find(ns, replacement, Objects.requireNonNullElse(wish.after(), ""), rights,
-                    api);
-            model.addAttribute("found", found).addAttribute("impact", impact(ns, replacement, found, api));
+        model.addAttribute("changing", wish.changes());
+        if (wish.valid()) {
+            Occurrences found = Occurrences.find(ns, wish, rights, api);
+            model.addAttribute("found", found).addAttribute("impact",
+                    wish.changes() ? impact(ns, found, api) : Impact.NONE);
         }
         return "console/changes/replace";
     }
 
-    private static Impact impact(String ns, Replacement replacement, Occurrences found, Api api) {
-        if (replacement.with().equals(replacement.value())) {
-            return Impact.NONE;
-        }
+    private static Impact impact(String ns, Occurrences found, Api api) {
         return Impact.of(api, ns, found.items().stream().filter(Occurrences.Item::editable)
                 .map(item -> new Impact.Document(item.name(), null, () -> Optional.of(item.edited().content())))
                 .toList());
     }
 
     @PostMapping
-    String draft(@PathVariable String ns, Wish wish, @RequestParam(name = "item", defaultValue = "") List<String> items,
+    String draft(@PathVariable String ns, @ModelAttribute("wish") Replacement wish,
+            @RequestParam(name = "item", defaultValue = "") List<String> items,
             @RequestParam(defaultValue = "") String title, Rights rights, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
         rights.require(Permission.EDIT_ITEMS, ns, "");
         List<ConfigChangeRequest> drafts = List.of();
         try {
-            drafts = drafts(ns, wish.replacement(), items, api);
+            drafts = drafts(ns, wish, items, api);
             if (!drafts.isEmpty()) {
                 redirect.addAttribute(
                         "id", api

@@ -5,25 +5,40 @@ import dev.roster.api.config.EditedText;
 import dev.roster.api.config.TextEditRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Puts one text in the place of another, within values.
  *
- * @param value what is looked for, not empty
+ * @param value what is looked for
+ * @param with null until the user has said it; may be empty
  * @param inside whether also within a longer word or number, as {@code 10.0.0.1} is within {@code 10.0.0.12}
+ * @param after the item behind which to look, empty to begin
  */
-record Replacement(String value, String with, boolean inside) {
+record Replacement(String value, @Nullable String with, Boolean inside, String after) {
     /** What the search of the API takes. */
     static final int MAX_CHARACTERS = 200;
 
+    /** A form may lack any of its fields. */
+    Replacement {
+        value = value == null ? "" : value;
+        inside = Boolean.TRUE.equals(inside);
+        after = after == null ? "" : after;
+    }
+
     public boolean valid() {
-        return !value.isBlank() && value.length() <= MAX_CHARACTERS && with.length() <= MAX_CHARACTERS;
+        return !value.isBlank() && value.length() <= MAX_CHARACTERS
+                && (with == null || with.length() <= MAX_CHARACTERS);
+    }
+
+    boolean changes() {
+        return with != null && !with.equals(value);
     }
 
     EditedText in(ConfigItem item, String ns, Api api) {
         return api.ask(ApiCall.post("/namespaces/{namespace}/configs/{item}/text-edits", ns, item.name())
                 .body(new TextEditRequest(item.format(), item.content(),
-                        new TextEditRequest.Replace(value, with, inside), null, null)),
+                        new TextEditRequest.Replace(value, with == null ? value : with, inside), null, null)),
                 EditedText.class);
     }
 }

@@ -11,7 +11,6 @@ import org.springframework.context.MessageSource;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -33,18 +32,6 @@ class EditorController {
     EditorController(Submissions submissions, MessageSource messages) {
         this.messages = messages;
         this.submissions = submissions;
-    }
-
-    /** Keeps the choice about new plain passwords when the page is shown again. */
-    @ModelAttribute("keepsPlain")
-    boolean keepsPlain(@RequestParam(defaultValue = "") String passwords) {
-        return passwords.equals("plain");
-    }
-
-    /** Keeps the answer to the question about a name with an extension. It holds for that name only. */
-    @ModelAttribute("keptName")
-    String keptName(@RequestParam(defaultValue = "") String keptName) {
-        return keptName;
     }
 
     /** @param version the text to begin with, also when the item was deleted since */

@@ -151,10 +151,11 @@ class Submissions {
         if (joins(step)) {
             return saveDraft(item, step.into(), joined(situation, step).orElseThrow().number(), change);
         }
-        return item.api()
-                .ask(ApiCall.post(Item.SETS, item.namespace()).body(new ChangeSetRequest(title(item, change, step),
-                        step.way() == Way.GRAY ? message("way.GRAY.description") : null, List.of(change))),
-                        ChangeSet.class);
+        boolean titled = !step.comment().isEmpty() && step.comment().length() <= MAX_TITLE_CHARS;
+        String title = titled ? step.comment() : message("way.title." + change.action(), item.name());
+        return item.api().ask(ApiCall.post(Item.SETS, item.namespace()).body(new ChangeSetRequest(title,
+                step.way() == Way.GRAY ? message("way.GRAY.description") : null, List.of(change))),
+                ChangeSet.class);
     }
 
     private static boolean joins(NextStep step) {
@@ -163,13 +164,6 @@ class Submissions {
 
     private static Optional<ChangeSetSummary> joined(Situation situation, NextStep step) {
         return situation.joinable().stream().filter(set -> set.id() == step.into()).findFirst();
-    }
-
-    private String title(Item item, ConfigChangeRequest change, NextStep step) {
-        String plain = "way.title." + change.action();
-        return step.comment().isEmpty() || step.comment().length() > MAX_TITLE_CHARS
-                ? message(plain, item.name())
-                : step.comment();
     }
 
     private static ChangeSet saveDraft(Item item, long set, long number, ConfigChangeRequest change) {
