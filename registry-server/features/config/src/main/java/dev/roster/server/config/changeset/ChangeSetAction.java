@@ -1,5 +1,6 @@
 package dev.roster.server.config.changeset;
 
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.Emergency;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
@@ -70,7 +71,7 @@ public enum ChangeSetAction {
         try {
             require(view, caller, stored);
             return true;
-        } catch (ReportedException _) {
+        } catch (ReportedException | InvalidArgumentException _) {
             return false;
         }
     }
