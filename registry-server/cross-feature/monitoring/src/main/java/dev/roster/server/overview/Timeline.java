@@ -1,5 +1,6 @@
 package dev.roster.server.overview;
 
+import dev.roster.api.logging.LogLevelState;
 import dev.roster.api.overview.RolloutEvent;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
@@ -148,6 +149,7 @@ public final class Timeline {
             case Change.OfGrayRelease one -> Stream.of(one.event().by());
             case Change.OfCanary one -> Stream.ofNullable(one.canary().by());
             case Change.OfReview one -> Stream.of(one.decision().by());
+            case Change.OfLogLevel one when one.level().state() == LogLevelState.ENDED -> Stream.empty();
             case Change.OfLogLevel one -> Stream.of(one.level().setBy());
             case Change.OfHost one -> Stream.of(one.maintenance().by());
             case Change.OfInstances one -> Stream.ofNullable(one.last().by());
