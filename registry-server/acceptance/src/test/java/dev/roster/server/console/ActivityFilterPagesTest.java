@@ -135,6 +135,8 @@ class ActivityFilterPagesTest extends ChangesTest {
             open(page);
             assertThat(browser.page().select("main").text()).as(page).contains("password").doesNotContain("***");
         }
+        assertThat(browser.open("/console/search?q=password").select("main").text()).contains("secret")
+                .doesNotContain("***");
         open("/configs/orders/compare?from=1&to=2");
         assertThat(shown("#differences")).contains("password").doesNotContain("***");
     }

@@ -50,6 +50,34 @@ class UndoLinksPagesTest extends ChangesTest {
     }
 
     @Test
+    void undoesAChangeInTheHistoryOfAFlag() {
+        publish("roster.flags.orders", "flags: {beta: {state: DISABLED, defaultVariant: x, variants: {x: true}}}");
+        call("PUT", "/flag-sets/orders/flags/beta/state", "{\"enabled\": true}");
+
+        open("/configs/roster.flags.orders/history");
+        browser.open(browser.page().expectFirst("#history a[href*=undo]").attr("href"));
+        push("Undo now");
+
+        assertThat(browser.page().location()).endsWith("/configs/roster.flags.orders/history");
+        assertThat(stored("/configs/roster.flags.orders")).contains("DISABLED");
+    }
+
+    @Test
+    void undoesAPublishedChangeSet() {
+        call("POST", "/change-sets", "{\"title\":\"Raise\"}");
+        change("PUT", "/change-sets/1/drafts/orders", 1,
+                "{'action': 'publish', 'baseVersion': 3, 'format': 'yaml', 'content': 'max-items: 9'}");
+        change("POST", "/change-sets/1/actions", 2, "{'action': 'publish'}");
+
+        open("/changes/1");
+        browser.click("Undo");
+        push("Undo now");
+
+        assertThat(browser.page().location()).endsWith("/changes/1");
+        assertThat(stored("/configs/orders")).contains("max-items: 0");
+    }
+
+    @Test
     void returnsToNoOtherSite() {
         open("/undo?item=orders&version=2&returnTo=//elsewhere.invalid/console");
 
