@@ -73,7 +73,7 @@ final class EditorPage {
             page.setStatus(HttpStatus.CONFLICT);
             return page.addObject("behind", draft ? "draft" : situation.current() == null ? "deleted" : "version")
                     .addObject("overtaken", Overtaken.find(item, situation, form, step).orElse(null))
-                    .addObject("verdict", "editor.verdict.behind");
+                    .addObject("verdict", draft ? "editor.verdict.behind-draft" : "editor.verdict.behind");
         }
         Preview preview = Preview.of(item, form, situation, split);
         with(preview.flaw());

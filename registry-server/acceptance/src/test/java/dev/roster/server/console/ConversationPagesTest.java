@@ -51,6 +51,7 @@ class ConversationPagesTest extends ChangesTest {
 
         as(eve, "/changes/1?do=reopen");
         push("Reopen 1 draft");
+        assertThat(shown("#request")).contains("bob", "Use 3.");
         assertThat(tasks(eve)).contains("was rejected");
         as(eve, "/editor?item=orders&set=1");
         assertThat(shown("#comments")).contains("bob rejected it", "Use 3.");
