@@ -13,6 +13,7 @@ import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Forms;
+import dev.roster.console.session.WayBack;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Set;
@@ -45,7 +46,7 @@ class RolloutActionController {
 
     @PostMapping("/console/ns/{ns}/rollouts")
     String act(@PathVariable String ns, Move move, Api api, Model model, HttpServletResponse response,
-            RedirectAttributes redirect) {
+            WayBack back, RedirectAttributes redirect) {
         Target target = "canary".equals(move.kind) ? canary(ns, move, api) : grayRelease(ns, move, api);
         if (target.actions == null || target.actions.stream().noneMatch(one -> one.name().equals(move.action))
                 || (move.seen != target.number && !STOPS.contains(move.action))) {
@@ -58,7 +59,7 @@ class RolloutActionController {
             try {
                 api.tell(target.call.get());
                 Flash.done(redirect, "rollout.done." + move.action, move.version);
-                return "redirect:" + target.page;
+                return move.confirmed == null ? "redirect:" + target.page : back.or(target.page.toString());
             } catch (RefusedException e) {
                 if (move.confirmed == null) {
                     throw e;
