@@ -114,7 +114,13 @@ public final class ServerTexts {
         String detail = problem.code().equals("invalid-document")
                 ? sentences(problem.detail())
                 : plain(problem.detail());
-        return new Remark(refusal(Flaw.REFUSAL + problem.code()), repeats ? "" : detail);
+        return new Remark(isFullQuota(problem) ? message("problem.quota.text") : refusal(Flaw.REFUSAL + problem.code()),
+                repeats ? "" : detail);
+    }
+
+    /** Returns whether a conflict is a full quota, which reloading the page does not fix. */
+    public static boolean isFullQuota(Problem problem) {
+        return problem.violations().stream().anyMatch(one -> one.field().equals("quota")) && problem.status() == 409;
     }
 
     /** A later server may have other codes. */

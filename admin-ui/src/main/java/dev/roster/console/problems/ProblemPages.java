@@ -6,6 +6,7 @@ import dev.roster.console.gateway.ConfirmationNeededException;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.ServerAwayException;
 import dev.roster.console.layout.NoSuchEnvironmentException;
+import dev.roster.console.layout.ServerTexts;
 import dev.roster.console.layout.Shells;
 import dev.roster.console.provider.ProviderException;
 import dev.roster.console.session.Destination;
@@ -53,7 +54,7 @@ class ProblemPages {
             case 400 -> "invalid";
             case 403 -> "forbidden";
             case 404 -> "not-found";
-            case 409 -> "conflict";
+            case 409 -> ServerTexts.isFullQuota(problem) ? "quota" : "conflict";
             case 410, 412, 428 -> "changed";
             case 413 -> "too-large";
             case 429 -> "busy";

@@ -113,7 +113,7 @@ class AdministrationIT {
 
     private static void issueToken(String description) {
         roster.client().api().tell(ApiCall.post("/namespaces/default/applications/orders/tokens")
-                .body(new ApplicationTokenRequest(description, Duration.ofDays(30), false, Duration.ZERO)));
+                .body(new ApplicationTokenRequest(description, Duration.ofDays(30), false, null)));
     }
 
     private static void addOwner(String name) {

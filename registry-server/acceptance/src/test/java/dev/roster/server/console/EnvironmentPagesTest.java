@@ -157,4 +157,16 @@ class EnvironmentPagesTest extends ConsoleTest {
         browser.submit("#environment", Map.of("confirmDeletion", namespace));
         assertThat(stored(namespace).expiresAt()).isNotNull();
     }
+
+    @Test
+    void namesAFullQuota() {
+        call("PUT", "/quota", "{\"keyBytes\":1}");
+        signInAsAdmin();
+        open("/keys/edit");
+
+        browser.submit("main form[method=post]", Map.of("key", "greeting", "content", "hello"));
+
+        assertThat(browser.page().select(".refusal").text()).startsWith("The quota of this environment is full.")
+                .doesNotContain("Reload");
+    }
 }
