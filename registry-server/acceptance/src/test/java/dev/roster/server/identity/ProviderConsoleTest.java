@@ -344,7 +344,7 @@ class ProviderConsoleTest {
         Browser lead = signedIn("lead");
         assertThat(lead.open("/console/onboarding?name=till&environments=store").select("[type=password]")).isEmpty();
         lead.press(lead.button("Create application"), Map.of("team", "tills"));
-        lead.press(lead.button("Create application"), Map.of("create", "store"));
+        lead.press(lead.button("Create application"), Map.of("confirmDeletion", "environment:store"));
         assertThat(server.get("/api/v1/namespaces/store/grants/group:tills", server.admin()).body())
                 .contains("\"till\"");
         assertThat(server.get("/api/v1/tokens", server.admin()).body()).contains("store:till");

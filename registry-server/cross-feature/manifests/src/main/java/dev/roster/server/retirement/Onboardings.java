@@ -51,14 +51,24 @@ public final class Onboardings {
 
     /** Sets an application up in several environments, after checking the whole request. */
     public OnboardingResult setUp(Caller caller, String application, OnboardingRequest request) {
+        var wanted = new ApplicationSetup.Request(request.namespaces(), request.team(), request.members(),
+                Boolean.TRUE.equals(request.onCall()), request.profiles(), Boolean.TRUE.equals(request.secrets()));
         return OptimisticChange.byThePresent(store, view -> {
-            ApplicationSetup setup = new ApplicationSetup(caller, view, application, request, random, clock.instant());
+            ApplicationSetup setup = new ApplicationSetup(caller, view, application, wanted, random, clock.instant());
             Deletions.require(setup.names().stream()
                     .flatMap(name -> Stream.of(newEnvironment(view, name.namespace()), checkName(view, name),
                             takenItems(view, name)))
                     .flatMap(Optional::stream).toList());
-            return Optional.of(setup.result()).filter(_ -> setup.commit(store));
+            return Optional.of(result(setup)).filter(_ -> setup.commit(store));
         }).orElseThrow(() -> new AccessConflictException("rights are being changed concurrently, try again"));
+    }
+
+    private static OnboardingResult result(ApplicationSetup setup) {
+        return new OnboardingResult(setup.groupCreated(), setup.added().stream()
+                .map(one -> new OnboardingResult.OnboardedEnvironment(one.account().name().namespace().value(),
+                        one.created(),
+                        one.account().profiles(), one.granted().stream().map(Object::toString).toList(), one.token()))
+                .toList());
     }
 
     /** Rejects a bad name for a new account, and returns the confirmation that the name of a retired application needs. */

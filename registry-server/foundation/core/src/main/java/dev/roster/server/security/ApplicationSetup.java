@@ -1,7 +1,5 @@
 package dev.roster.server.security;
 
-import dev.roster.api.security.OnboardingRequest;
-import dev.roster.api.security.OnboardingResult;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessException.AccessConflictException;
@@ -43,9 +41,31 @@ public final class ApplicationSetup {
     private final List<Operation> operations = new ArrayList<>(List.of(StoredGrants.change()));
     private final List<Operation> tokens = new ArrayList<>();
     private final List<ApplicationName> names = new ArrayList<>();
-    private final OnboardingResult result;
+    private final boolean groupCreated;
+    private final List<Added> added;
 
-    public ApplicationSetup(Caller caller, ReadView view, String application, OnboardingRequest request,
+    /**
+     * The input, not yet validated.
+     *
+     * @param team null if each member is an owner
+     */
+    public record Request(@Nullable List<String> namespaces, @Nullable String team, @Nullable List<String> members,
+            boolean onCall, @Nullable List<String> profiles, boolean secrets) {}
+
+    /**
+     * What one namespace gets.
+     *
+     * @param granted the owners that get a grant
+     * @param token the secret of a new token, if there is one
+     */
+    public record Added(Application account, boolean created, List<Grantee> granted, @Nullable String token) {
+        @Override
+        public String toString() {
+            return "Added[" + account.name() + "]";
+        }
+    }
+
+    public ApplicationSetup(Caller caller, ReadView view, String application, Request request,
             SecureRandom random, Instant now) {
         this.caller = caller;
         this.view = view;
@@ -65,24 +85,22 @@ public final class ApplicationSetup {
         String team = request.team();
         UserName group = team == null ? null : as("team", () -> new UserName(team));
         List<Grantee> owners = group == null ? singleOwners(members) : List.of(Grantee.ofGroup(group));
-        if (Boolean.TRUE.equals(request.onCall())) {
+        if (request.onCall()) {
             if (owners.isEmpty()) {
                 throw new InvalidArgumentException("team", null,
                         "a team or members, since the owners are to be on call");
             }
             duties.add(Grant.onCall(Role.EDITOR, application));
         }
-        boolean groupCreated = group != null && addGroup(group, members);
+        groupCreated = group != null && addGroup(group, members);
         List<String> profiles = all("profiles", request.profiles(), profile -> profile);
-        result = new OnboardingResult(groupCreated, names.stream().map(name -> {
+        added = names.stream().map(name -> {
             Application present = StoredApplication.find(view, name).map(StoredApplication::application).orElse(null);
             Application account = addAccount(name, present, profiles);
-            return new OnboardingResult.OnboardedEnvironment(name.namespace().value(), present == null,
-                    account.profiles(),
-                    owners.stream().filter(owner -> addGrants(owner, name.namespace(), duties)).map(Grantee::toString)
-                            .toList(),
-                    addToken(account, Boolean.TRUE.equals(request.secrets()), random));
-        }).toList());
+            return new Added(account, present == null,
+                    owners.stream().filter(owner -> addGrants(owner, name.namespace(), duties)).toList(),
+                    addToken(account, request.secrets(), random));
+        }).toList();
         compares.add(Compare.unchanged(view, StoredGrants.changes().from()));
     }
 
@@ -106,8 +124,12 @@ public final class ApplicationSetup {
         return true;
     }
 
-    public OnboardingResult result() {
-        return result;
+    public boolean groupCreated() {
+        return groupCreated;
+    }
+
+    public List<Added> added() {
+        return added;
     }
 
     private List<Grantee> singleOwners(List<UserName> members) {
