@@ -111,6 +111,20 @@ class AdministrationIT {
         assertThat(console.page().locator("#profiles-error").isVisible()).isTrue();
     }
 
+    @Test
+    void revokeStaysInSightWithLargeText() {
+        issueToken("large text");
+        console.page().setViewportSize(1280, 860);
+        console.open(ACCESS_TAB);
+
+        console.page().evaluate("document.documentElement.style.fontSize = '150%'");
+
+        assertThat(console.field("Revoke the token “large text”")
+                .evaluate(
+                        "link => link.getBoundingClientRect().right <= link.closest('.card').getBoundingClientRect().right"))
+                .isEqualTo(true);
+    }
+
     private static void issueToken(String description) {
         roster.client().api().tell(ApiCall.post("/namespaces/default/applications/orders/tokens")
                 .body(new ApplicationTokenRequest(description, Duration.ofDays(30), false, null)));
