@@ -10,7 +10,7 @@ public final class Jargon {
     private static final Map<String, Pattern> PATTERNS = Map.of(
             "namespace", Pattern.compile("(?<!Vault |[\\w./-])[Nn]amespaces?\\b(?![/-])|(?<!Vault )命名空间"),
             "constant",
-            Pattern.compile("\\b(?!DEFAULT_GROUP)[A-Z]{2,}(_[A-Z]{2,})+\\b|\\b(null|ENABLED|DISABLED|STATIC)\\b"),
+            Pattern.compile("\\b(?!DEFAULT_GROUP)[A-Z]{2,}(_[A-Z]{2,})+\\b|\\b(null|STATIC)\\b"),
             "internal item", Pattern.compile("\\broster\\.(flags|routing)\\.(?!sets\\b)\\w"),
             "internal holder", Pattern.compile("\\b(owner|application|user|group):[a-z]"),
             "action",

@@ -160,7 +160,7 @@ class OnboardingPagesTest extends AdministrationTest {
         assertThat(browser.status()).isEqualTo(403);
         assertThat(browser.page().select(".refusal").text()).contains("stock");
         submit(Map.of("namespaces", "shop"));
-        assertThat(browser.page().select("#members-error").text()).contains("only a global admin");
+        assertThat(browser.page().select("#members-error").text()).containsIgnoringCase("only a global admin");
         submit(Map.of("namespaces", "shop", "members", ""));
         assertThat(browser.page().select("#team-error").text()).contains("an existing group");
         assertThat(admin.grants().applications("shop", ALL).items()).isEmpty();

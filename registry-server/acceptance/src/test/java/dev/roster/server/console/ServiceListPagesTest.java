@@ -119,7 +119,8 @@ class ServiceListPagesTest extends ConsoleTest {
         open("/services?show=odd");
 
         assertThat(browser.status()).isEqualTo(400);
-        assertThat(browser.page().select("main").text()).contains("need: expected one of attention", "Request");
+        assertThat(browser.page().select("main").text()).contains("need This value is not valid. Use one of attention",
+                "Request");
     }
 
     private List<String> names() {

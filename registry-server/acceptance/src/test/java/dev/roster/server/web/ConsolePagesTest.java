@@ -45,7 +45,7 @@ class ConsolePagesTest extends ServerTest {
     /** What pages are about, in every state that there is. */
     private static final Map<String, List<String>> VALUES = Map.of("ns", List.of(NAMESPACE, EMPTY_NAMESPACE), "service",
             List.of("lasting", "failing", "defined", "nobody"), "item",
-            List.of("plain", "deleted", "restored", "gray", "promoted", "secret", "never"), "version",
+            List.of("plain", "deleted", "restored", "gray", "promoted", "secret", "never", "roster.flags.x"), "version",
             List.of("1", "2", "3", "99"), "user", List.of("admin", "nobody"), "name",
             List.of("admin", "team", "nobody"), "id", List.of("0123456789abcdef", "1", "main"), "topic",
             List.of("locks", "elections", "semaphores"),
@@ -53,8 +53,9 @@ class ConsolePagesTest extends ServerTest {
             List.of("user:admin", "group:team", "nobody"), "application", List.of("orders", "nobody"));
 
     /** A usual query and an odd one. */
-    private static final List<String> QUERIES = List.of("?from=1&to=2&name=gray&version=1&key=a/b",
-            "?from=x&to=-1&page=x&cursor=%00&view=x&host=..&item=..&q=%00");
+    private static final List<String> QUERIES = List.of(
+            "?from=1&to=2&name=gray&version=1&key=a/b&namespace=" + NAMESPACE,
+            "?from=x&to=-1&page=x&cursor=%00&view=x&host=..&item=..&q=%00&namespace=" + EMPTY_NAMESPACE);
     private static final List<String> ODD_VALUES = List.of("", "x", "-1", "99999999999999999999", "%00", "%EF%BB%BF",
             "..", "a%2Fb", "%7Bx%7D", "yaml", "YAML", "x".repeat(3000));
 
@@ -225,6 +226,8 @@ class ConsolePagesTest extends ServerTest {
                 info.getPatternValues().forEach(pattern -> addPages(pattern.replace("/**", "/x"), pages));
             }
         });
+        // No application has the name of a flag set.
+        pages.removeIf(page -> page.contains("/apps/roster."));
         assertThat(pages).hasSizeGreaterThan(50);
         return pages;
     }
