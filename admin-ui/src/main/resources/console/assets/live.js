@@ -15,7 +15,7 @@
   if (!repeatable && !regions(document).length) return;
 
   // What a page says, without what changes as time passes. data-changing marks more of that.
-  const PASSING = 'main > .notice:is([role=status], #not-live), .live, time, noscript, [type=hidden], [data-changing]';
+  const PASSING = 'main > .notice:is([role=status], #not-live), .live, .as-of, time, noscript, [type=hidden], [data-changing]';
   function content(page, withRegions) {
     const copy = page.getElementById('main')?.cloneNode(true);
     copy?.querySelectorAll(withRegions || !toggle ? PASSING : `${PASSING}, [data-live]`).forEach(part => part.remove());

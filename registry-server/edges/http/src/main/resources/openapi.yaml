@@ -11973,7 +11973,7 @@ components:
         relation: {type: string, description: 'To the application that was asked for: `own`, `shared` or `dependency`; else absent'}
         change: {$ref: '#/components/schemas/RecentChange', description: 'A version, an event of a gray release, maintenance, or a change of instances'}
         canary: {$ref: '#/components/schemas/RolloutEvent', description: 'The current step or the end of a canary'}
-        logLevel: {$ref: '#/components/schemas/TemporaryLogLevel', description: 'A temporary log level, as it was set; with the state `ended` if it was ended early or replaced'}
+        logLevel: {$ref: '#/components/schemas/TemporaryLogLevel', description: 'A temporary log level, as it was set; with the state `ended` if it was ended early'}
         changeSet: {$ref: '#/components/schemas/ChangeSetSummary', description: 'The change set that published the version, if the caller may read it'}
         effect: {$ref: '#/components/schemas/VersionEffect', description: 'What the version has changed; absent if that is no longer known'}
         rotated: {type: array, items: {type: string}, description: 'The references of the item that got a new value from their store; only the last rotation of each is known'}

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param relation to the application that was asked for: {@code own}, {@code shared} or {@code dependency}; else null
  * @param change a version, an event of a gray release, maintenance, or a change of instances
  * @param canary a step, a pause or the end of a canary
- * @param logLevel a temporary log level, as it was set; with the state {@code ENDED} if it was ended early or replaced
+ * @param logLevel a temporary log level, as it was set; with the state {@code ENDED} if it was ended early
  * @param changeSet the change set that published the version, if the caller may read it
  * @param effect what the version has changed; null if that is no longer known
  * @param rotated the references of the item that got a new value from their store; only the last rotation of each is known

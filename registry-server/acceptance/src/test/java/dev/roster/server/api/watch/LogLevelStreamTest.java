@@ -98,6 +98,14 @@ class LogLevelStreamTest extends ServerTest {
 
             await().atMost(PATIENCE).until(() -> levels.list("billing", "a").levels().isEmpty());
             assertThat(seen).containsExactly("TRACE", "restored");
+
+            call("POST", HERE + "/services/billing/log-levels", "{\"logger\": \"sql\", \"level\": \"DEBUG\"}");
+            await().atMost(PATIENCE)
+                    .until(() -> levels.list("billing", "a").levels().getFirst().state() == LogLevelState.ACTIVE);
+            call("DELETE", HERE + "/services/billing/log-levels/sql", "");
+            await().atMost(PATIENCE).until(() -> levels.list("billing", "a").levels().isEmpty());
+            assertThat(seen).as("with a level for all instances").containsExactly("TRACE", "restored", "DEBUG",
+                    "restored");
         }
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(call("GET", "/api/v1/audit?namespace=log-levels", "").body())

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /** The log levels that this member has seen being set, since the store keeps one only while it lasts. Thread-safe. */
@@ -73,9 +74,13 @@ public final class LogLevelHistory {
             return true;
         }
         InstanceKey instance = LevelView.instanceOf(key);
-        if ((instance == null ? levels.at(key) : levels.of(instance)).stream()
-                .anyMatch(one -> one.id().equals(id) && one.state() != LogLevelState.ENDING)) {
-            return false;
+        Optional<StoredLevel> current = (instance == null ? levels.at(key) : levels.of(instance)).stream()
+                .filter(one -> one.logger().equals(start.level.logger())
+                        && one.state().compareTo(LogLevelState.ENDING) < 0)
+                .findAny();
+        if (current.isPresent()) {
+            // The entry of a level that replaces it says enough.
+            return !current.get().id().equals(id);
         }
         TemporaryLogLevel set = start.level;
         byId.put(id + "-end", new Entry(levels.now(), start.service,

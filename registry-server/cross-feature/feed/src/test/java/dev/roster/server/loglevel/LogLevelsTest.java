@@ -267,6 +267,23 @@ class LogLevelsTest {
         assertThat(levels.list(EDITOR, A.service()).settable()).isFalse();
     }
 
+    @Test
+    void theHistoryHasAnEarlyEndButNoneForAReplacementOrAnExpiry() {
+        LogLevelHistory history = new LogLevelHistory(local.store, local.clock);
+        set("com.shop", 15);
+        history.follow();
+        report(setForAll("com.shop", 10), LogLevelState.ACTIVE);
+        set("sql", 1);
+        history.follow();
+        local.pass(Duration.ofMinutes(2));
+        levels.end(EDITOR, A.service(), "com.shop");
+
+        assertThat(history.of(EDITOR, SHOP)).extracting(LogLevelHistory.Entry::level)
+                .extracting(one -> one.logger() + " " + one.instance() + " " + one.state() + " " + one.duration())
+                .containsExactlyInAnyOrder("com.shop a PENDING PT15M", "com.shop null PENDING PT10M",
+                        "sql a PENDING PT1M", "com.shop null ENDED PT2M");
+    }
+
     private TemporaryLogLevel setForAll(String logger, int minutes) {
         return levels.set(EDITOR, A.service(), request(logger, minutes)).levels().stream().map(ServiceLogLevel::level)
                 .filter(level -> level.instance() == null).findFirst().orElseThrow();
