@@ -37,6 +37,7 @@ record AuditRow(AuditRecord entry, String time, String subject, @Nullable String
     /** Hashes of documents and counts of changes, which only the details show. */
     private static final Pattern BOOKKEEPING = Pattern.compile(", sha256 \\p{XDigit}+|^number \\d+, ");
 
+    private static final Pattern ISO_DURATION = Pattern.compile("\\bPT((?:[\\d.]+[HMS])+)\\b");
     /** A refused request may have named anything; only what can be a name becomes a link. */
     private static final Pattern NAME = Pattern.compile("\\w[\\w.:@-]*");
 
@@ -103,9 +104,10 @@ record AuditRow(AuditRecord entry, String time, String subject, @Nullable String
                 : new AuditRecordChange(change.what(), before, after);
     }
 
-    /** Stored entries have the API's name of a status, and those of earlier releases a wrong plural. */
+    /** Stored entries have the API's form of a status or duration, and those of earlier releases a wrong plural. */
     private static String readable(String state) {
-        String facts = BOOKKEEPING.matcher(state).replaceAll("");
+        String facts = ISO_DURATION.matcher(BOOKKEEPING.matcher(state).replaceAll(""))
+                .replaceAll(found -> found.group(1).toLowerCase(Locale.ROOT));
         return state.startsWith("number ")
                 ? facts.replace("in_review", "in review").replace(", 1 drafts", ", 1 draft")
                 : facts;
