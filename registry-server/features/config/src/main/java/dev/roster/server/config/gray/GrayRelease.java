@@ -91,6 +91,25 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
                 stepSince, plan, timeline, audience);
     }
 
+    /** Returns the state that an event needs and this release is not in; null if the event is possible. */
+    @Nullable
+    String needed(GrayEvent.Kind kind) {
+        return switch (kind) {
+            case PAUSED -> status() == Status.RUNNING && hasRoom() ? null : "running, not paused often";
+            case RESUMED -> status() == Status.PAUSED ? null : "paused";
+            case ADVANCED -> isActive() && !isAtLastStep() ? null : "running, with a step left";
+            case STARTED -> "not begun";
+            case PROMOTED, ABORTED, ROLLED_BACK -> isActive() ? null : "running or paused";
+        };
+    }
+
+    void check(GrayEvent.Kind kind) {
+        String needed = needed(kind);
+        if (needed != null) {
+            throw new GrayException.GrayReleaseStateException(this, needed);
+        }
+    }
+
     /** Returns whether the version is live for the selected clients. */
     public boolean isActive() {
         return status == Status.RUNNING || status == Status.PAUSED;

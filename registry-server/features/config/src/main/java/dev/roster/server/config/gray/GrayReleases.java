@@ -24,7 +24,6 @@ import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.delivery.StateCounts;
 import dev.roster.server.config.gray.GrayException.GrayReleaseMismatchException;
 import dev.roster.server.config.gray.GrayException.GrayReleaseNotFoundException;
-import dev.roster.server.config.gray.GrayException.GrayReleaseStateException;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent.Kind;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
@@ -456,10 +455,7 @@ public final class GrayReleases {
         if (release.number() != expectedNumber) {
             throw new GrayReleaseMismatchException(item, version, release.number());
         }
-        String needed = needed(release, kind);
-        if (needed != null) {
-            throw new GrayReleaseStateException(release, needed);
-        }
+        release.check(kind);
         int step = kind == Kind.ADVANCED ? release.step() + 1 : release.step();
         Instant now = clock.instant();
         List<GrayRelease> group = Stream.concat(Stream.of(release), others(view, release).stream()).map(one -> {
@@ -480,19 +476,9 @@ public final class GrayReleases {
 
     /** Returns whether a caller can cause an event now. */
     public boolean allows(Caller caller, GrayRelease release, Kind kind) {
-        return needed(release, kind) == null && (kind == Kind.ABORTED
+        return release.needed(kind) == null && (kind == Kind.ABORTED
                 ? Emergency.mayStop(caller, release.item().place())
                 : edited(store.view(), release, kind).allMatch(one -> caller.may(Role.EDITOR, one.place())));
-    }
-
-    private static @Nullable String needed(GrayRelease release, Kind kind) {
-        return switch (kind) {
-            case PAUSED -> release.status() == Status.RUNNING && release.hasRoom() ? null : "running, not paused often";
-            case RESUMED -> release.status() == Status.PAUSED ? null : "paused";
-            case ADVANCED -> release.isActive() && !release.isAtLastStep() ? null : "running, with a step left";
-            case STARTED -> "not begun";
-            case PROMOTED, ABORTED, ROLLED_BACK -> release.isActive() ? null : "running or paused";
-        };
     }
 
     private static List<Operation> operations(ReadView view, List<GrayRelease> group) {
