@@ -85,7 +85,7 @@ class ReportedPermissionsTest extends ConsoleTest {
             compare.of(Permission.EDIT_ITEMS, item, at("/configs/" + item).header("If-Match", "\"9\"").DELETE());
             compare.of(Permission.UNDO_IN_EMERGENCY, item,
                     json(at("/configs/" + item + "/rollback").header("If-Match", "\"9\""), "POST",
-                            "{\"version\":1,\"emergency\":\"test\"}"));
+                            "{\"toVersion\":1,\"emergency\":\"test\"}"));
         }
         for (String key : KEYS) {
             String path = "/keys/"
