@@ -14065,8 +14065,9 @@ components:
       description: |
         `read_all`, `edit_all` and `administer` concern a whole namespace. `undo_in_emergency` is stopping and undoing changes
         without review, which admins and users on call may do.
-      enum: [read_all, edit_all, administer, read_services, register_instances, operate_services, read_items, edit_items,
-             undo_in_emergency, read_coordination, operate_coordination, read_keys, write_keys]
+      enum: [read_all, edit_all, administer, create_namespace, delete_namespace, grant_admin, share_secrets, read_services,
+             register_instances, operate_services, read_items, edit_items, schedule_changes, undo_in_emergency,
+             read_coordination, operate_coordination, read_keys, write_keys]
     Permissions:
       type: object
       required: [identity, everywhere, somewhere, granted]

@@ -11,6 +11,14 @@ public enum Permission {
     EDIT_ALL(Role.EDITOR, null),
     /** Manage a namespace's rules, applications and grants; if held everywhere, also users and the cluster. */
     ADMINISTER(Role.ADMIN, null),
+    /** Create a namespace, also as a copy. A grant on a pattern gives it for the names that the pattern covers. */
+    CREATE_NAMESPACE(Role.ADMIN, null),
+    /** Delete a namespace. In production this takes a global admin. */
+    DELETE_NAMESPACE(Role.ADMIN, null),
+    /** Make others admins of a namespace, which an admin by a pattern cannot. */
+    GRANT_ADMIN(Role.ADMIN, null),
+    /** Let applications and copies of a namespace read its secrets. */
+    SHARE_SECRETS(Role.ADMIN, null),
     /** Look up services. */
     READ_SERVICES(Role.READER, Kind.SERVICES),
     /** Register and remove instances. */
@@ -21,6 +29,8 @@ public enum Permission {
     READ_ITEMS(Role.READER, Kind.ITEMS),
     /** Change configuration, within the namespace's rules. */
     EDIT_ITEMS(Role.EDITOR, Kind.ITEMS),
+    /** Publish at a later time, which needs an account whose rights the server can check then. */
+    SCHEDULE_CHANGES(Role.EDITOR, Kind.ITEMS),
     /** Stop and undo changes without review, by giving a reason. Users who are on call have it too. */
     UNDO_IN_EMERGENCY(Role.ADMIN, Kind.ITEMS),
     /** See locks and other coordination objects. */

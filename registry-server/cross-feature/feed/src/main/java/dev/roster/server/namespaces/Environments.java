@@ -189,9 +189,8 @@ public final class Environments {
         // A copy of a store or a Git source connects to another machine, which only a global admin may arrange.
         caller.require(Role.ADMIN,
                 extra == Extra.SECRET_STORES || extra == Extra.GIT ? AccessScope.EVERYWHERE : AccessScope.of(source));
-        // As with tokens for applications, a global admin gives this right without holding it.
-        if (extra == Extra.SECRETS && !caller.may(Role.ADMIN, AccessScope.EVERYWHERE)) {
-            caller.requireSecrets(source);
+        if (extra == Extra.SECRETS) {
+            caller.requireShareSecrets(source);
         }
     }
 

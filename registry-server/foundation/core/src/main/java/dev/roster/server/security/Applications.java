@@ -167,9 +167,8 @@ public final class Applications {
     }
 
     static SecretsRight secretsOf(Caller caller, ApplicationName name, boolean secrets) {
-        // A global admin gives the right to applications as to users and groups, without holding it.
-        if (secrets && !caller.may(Role.ADMIN, AccessScope.EVERYWHERE)) {
-            caller.requireSecrets(name.namespace());
+        if (secrets) {
+            caller.requireShareSecrets(name.namespace());
         }
         return secrets ? SecretsRight.of(Set.of(name.namespace())) : SecretsRight.NONE;
     }

@@ -132,6 +132,18 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         }
     }
 
+    /** Returns whether the caller may let others read secrets. A global admin gives this right without holding it. */
+    public boolean mayShareSecrets(NamespaceName namespace) {
+        return may(Role.ADMIN, AccessScope.EVERYWHERE) || readsSecrets(namespace);
+    }
+
+    /** Requires what {@link #mayShareSecrets} checks. */
+    public void requireShareSecrets(NamespaceName namespace) {
+        if (!mayShareSecrets(namespace)) {
+            requireSecrets(namespace);
+        }
+    }
+
     /** Returns whether the caller has a role in a scope; used to filter lists. */
     public boolean may(Role needed, AccessScope place) {
         return rights.allow(needed, place) && isInUse(place.namespace());
@@ -194,6 +206,14 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         AuditContext.allowed(needed, () -> rights.reasonsSomewhere(needed, namespace, kind));
     }
 
+    /** Requires that the caller edits at least one item. Being on call is not enough. */
+    public void requireEditorOfAnItem(NamespaceName namespace) {
+        requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
+        if (!rights.editAnItem(namespace)) {
+            throw ForbiddenException.ofGrant(Role.EDITOR, AccessScope.every(Kind.ITEMS, namespace));
+        }
+    }
+
     /** Returns whether the caller has a role on every key of a range, through one or several grants. */
     public boolean mayKeys(Role needed, NamespaceName namespace, KeyRange range) {
         return rights.allowKeys(needed, namespace, range) && isInUse(namespace);
@@ -239,9 +259,14 @@ public record Caller(String name, Rights rights, Means means, String address, @N
      * @throws ForbiddenException if the caller is an external user
      */
     public void requireKnownLater() {
-        if (ExternalIdentity.isOfPerson(name)) {
+        if (!isKnownLater()) {
             throw ForbiddenException.ofLater(PersonNames.provider(name));
         }
+    }
+
+    /** Returns whether the caller's rights can be checked again later. */
+    public boolean isKnownLater() {
+        return !ExternalIdentity.isOfPerson(name);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.roster.server.argument.NamespacePattern;
 import dev.roster.server.environment.Environment;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.ReadView;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -27,6 +28,11 @@ public final class GrantedNames {
             case NamespaceName name -> Stream.of(name);
             case NamespacePattern pattern -> Environment.covered(view, pattern).map(Environment::name);
         }).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the environment of one of the {@link #namespaces}, unless it is unused or deleted. */
+    public Optional<Environment> environment(NamespaceName namespace) {
+        return Environment.find(view, namespace).filter(found -> found.deleted() == null);
     }
 
     /** Returns the names and prefixes of resources, each after its own prefixes. The first is the empty one. */

@@ -94,7 +94,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     }
 
     /** Returns whether a namespace is administered, and only through a pattern. */
-    boolean administerByPattern(NamespaceName namespace) {
+    public boolean administerByPattern(NamespaceName namespace) {
         AccessScope scope = AccessScope.of(namespace);
         return allow(Role.ADMIN, scope) && !withoutPatterns().allow(Role.ADMIN, scope);
     }
@@ -226,6 +226,14 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         }
         GrantSet grants = in(namespace);
         return everywhere.includes(needed) || (grants != null && grants.onAny(kind).includes(needed));
+    }
+
+    boolean editAnItem(NamespaceName namespace) {
+        GrantSet grants = in(namespace);
+        return (limit == null || limit.editAnItem(namespace)) && (everywhere.includes(Role.EDITOR)
+                || (grants != null && grants.withImplied().stream().anyMatch(grant -> grant.duty() == null
+                        && grant.role().includes(Role.EDITOR)
+                        && (grant.kind() == null || grant.kind() == Kind.ITEMS))));
     }
 
     /** Returns whether a role is held on every key of a range. */

@@ -6,6 +6,7 @@ import dev.roster.api.security.Permissions;
 import dev.roster.api.security.Permissions.HeldPermission;
 import dev.roster.api.security.Permissions.NamespacePermissions;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.environment.Environment;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists what a caller may do. It has no rules of its own, but asks the checks that enforce them about each name. */
 record PermissionReport(Caller caller, GrantedNames granted) {
+    /** What the admin of a pattern can use before any namespace matches it. */
+    private static final Set<Permission> BY_PATTERN = Set.of(Permission.ADMINISTER, Permission.CREATE_NAMESPACE);
 
     Permissions of(Identity identity) {
         List<Permission> everywhere = all().filter(one -> isHeld(one, AccessScope.EVERYWHERE)).toList();
@@ -38,7 +41,7 @@ record PermissionReport(Caller caller, GrantedNames granted) {
                 .map(HeldPermission::permission).toList();
         return new Permissions(identity, everywhere,
                 all().filter(one -> everywhere.contains(one) || inSome.contains(one)
-                        || caller.rights().allowByAPattern(role(one))).toList(),
+                        || (BY_PATTERN.contains(one) && caller.rights().allowByAPattern(Role.ADMIN))).toList(),
                 namespaces.entrySet().stream().map(some -> new NamespacePermissions(some.getValue(), some.getKey()))
                         .toList());
     }
@@ -47,7 +50,8 @@ record PermissionReport(Caller caller, GrantedNames granted) {
     private Optional<HeldPermission> held(Permission permission, NamespaceName namespace) {
         Kind kind = WireGrants.kind(permission.kind());
         HeldPermission held = new HeldPermission(permission,
-                permission == Permission.UNDO_IN_EMERGENCY || caller.maySomewhere(role(permission), namespace, kind),
+                permission == Permission.UNDO_IN_EMERGENCY
+                        || caller.withDeleted().maySomewhere(role(permission), namespace, kind),
                 new TreeMap<>(), new TreeMap<>());
         for (String stem : kind == null ? Set.of("") : granted.stems(namespace, kind)) {
             boolean below = isHeld(permission, namespace, kind, stem, true);
@@ -71,10 +75,20 @@ record PermissionReport(Caller caller, GrantedNames granted) {
     }
 
     private boolean isHeld(Permission permission, AccessScope place) {
-        return permission == Permission.UNDO_IN_EMERGENCY
-                ? !Caller.isApplication(caller.name())
-                        && (caller.may(Role.ADMIN, place) || (place.name() != null && caller.isOnCall(place)))
-                : caller.may(role(permission), place);
+        boolean byRole = caller.may(role(permission), place);
+        NamespaceName namespace = place.namespace();
+        return switch (permission) {
+            case CREATE_NAMESPACE -> caller.withDeleted().may(Role.ADMIN, place)
+                    && (namespace == null || granted.environment(namespace).isEmpty());
+            case DELETE_NAMESPACE -> byRole
+                    && (namespace == null || granted.environment(namespace).filter(Environment::production).isEmpty());
+            case GRANT_ADMIN -> byRole && (namespace == null || !caller.rights().administerByPattern(namespace));
+            case SHARE_SECRETS -> byRole && (namespace == null || caller.mayShareSecrets(namespace));
+            case SCHEDULE_CHANGES -> byRole && caller.isKnownLater();
+            case UNDO_IN_EMERGENCY -> !Caller.isApplication(caller.name())
+                    && (byRole || (place.name() != null && caller.isOnCall(place)));
+            default -> byRole;
+        };
     }
 
     private static Stream<Permission> all() {

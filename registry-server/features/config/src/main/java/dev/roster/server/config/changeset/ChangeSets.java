@@ -135,7 +135,7 @@ public final class ChangeSets {
     public ChangeSet create(Caller caller, NamespaceName namespace, About about, List<ItemChange> changes,
             boolean inReview, Function<ReadView, List<Operation>> further) {
         Status status = inReview && !changes.isEmpty() ? Status.IN_REVIEW : Status.OPEN;
-        caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
+        caller.requireEditorOfAnItem(namespace);
         changes.forEach(change -> requireEditable(caller, namespace, change));
         return OptimisticChange.byThePresent(store, MAX_ATTEMPTS, view -> {
             ChangeSet set = empty(view, caller, namespace, about, status);

@@ -265,7 +265,7 @@ public final class SecretStores {
 
     /** Asks the leader to poll a store now. */
     public void refresh(Caller caller, NamespaceName namespace, String name) {
-        caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
+        caller.requireEditorOfAnItem(namespace);
         change(view -> {
             StoreBinding binding = get(view, namespace, name);
             return Txn.when(List.of(Compare.exists(binding.key())), new PutKey(binding.refreshKey(), Value.EMPTY));

@@ -117,7 +117,7 @@ public final class Promotions {
      */
     public Promoted propose(Caller caller, Route route, Selection selection, @Nullable String branch, String title) {
         Role role = branch == null ? Role.READER : Role.EDITOR;
-        caller.requireSomewhere(role, route.to(), Kind.ITEMS);
+        requireTarget(caller, route, role);
         proposals.catchUp(route.to());
         Workspace space = open(caller, route, selection, role);
         PromotionPlan plan = new PromotionPlan(space, selection);
@@ -195,7 +195,7 @@ public final class Promotions {
     }
 
     private Workspace open(Caller caller, Route route, Selection selection, Role role) {
-        caller.requireSomewhere(role, route.to(), Kind.ITEMS);
+        requireTarget(caller, route, role);
         requireReadable(caller, route);
         Set<ItemKey> involved = new LinkedHashSet<>(
                 selection.properties().isEmpty() ? List.of() : route.applicationItems());
@@ -229,6 +229,14 @@ public final class Promotions {
             if (SpecificProperties.changedAt(view, item) > seen) {
                 throw new StaleComparisonException(seen, "The environment-specific properties of " + item + " changed");
             }
+        }
+    }
+
+    private static void requireTarget(Caller caller, Route route, Role role) {
+        if (role == Role.EDITOR) {
+            caller.requireEditorOfAnItem(route.to());
+        } else {
+            caller.requireSomewhere(role, route.to(), Kind.ITEMS);
         }
     }
 

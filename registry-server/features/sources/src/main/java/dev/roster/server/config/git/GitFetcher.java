@@ -17,7 +17,6 @@ import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.security.AccessScope;
-import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
@@ -98,7 +97,7 @@ public final class GitFetcher {
      */
     public void fetch(Caller caller, NamespaceName namespace, @Nullable String confirmed) {
         if (confirmed == null) {
-            caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
+            caller.requireEditorOfAnItem(namespace);
         } else {
             caller.require(Role.ADMIN, AccessScope.of(namespace));
             if (!confirmed.matches("[0-9a-f]{40}")) {

@@ -100,7 +100,7 @@ public final class ConfigImports {
      * @throws InvalidArgumentException if the documents are too large together
      */
     public ImportReport run(Caller caller, NamespaceName to, byte[] archive, ImportOptions options, Progress progress) {
-        caller.requireSomewhere(Role.EDITOR, to, Kind.ITEMS);
+        caller.requireEditorOfAnItem(to);
         ArchiveReader.Reading reading = ArchiveReader.read(archive, options,
                 new Destination(store.view(), caller, to, repositories));
         return bring(caller, to, reading, options, progress);
@@ -128,7 +128,7 @@ public final class ConfigImports {
     /** Copies what a function leaves of each item. */
     public ImportReport copy(Caller caller, NamespaceName from, NamespaceName to, ImportOptions options,
             Progress progress, Function<Release, Optional<Release>> taken) {
-        caller.requireSomewhere(Role.EDITOR, to, Kind.ITEMS);
+        caller.requireEditorOfAnItem(to);
         caller.requireSomewhere(Role.READER, from, Kind.ITEMS);
         if (from.equals(to)) {
             throw new InvalidArgumentException("from", from, "another namespace than " + to);
@@ -137,7 +137,8 @@ public final class ConfigImports {
         ConfigView view = new ConfigView(seen);
         Findings findings = new Findings(options.comment(), null);
         findings.setOrigin(from.value());
-        for (ItemKey key : view.itemKeys(from, null, item -> caller.may(Role.READER, item.place()),
+        for (ItemKey key : view.itemKeys(from, null, item -> caller.may(Role.READER, item.place())
+                && caller.may(Role.EDITOR, new ItemKey(to, item.name()).place()),
                 ImportLimits.MAX_ITEMS + 1)) {
             Release release = taken.apply(view.getRelease(key)).orElse(null);
             if (release == null) {
