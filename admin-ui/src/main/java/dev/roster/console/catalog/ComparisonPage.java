@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
 
 /** Fills the page that compares two environments. */
@@ -119,6 +120,11 @@ final class ComparisonPage {
                 add(sides, sides.compare(api), form, shell.rights(), model);
                 model.addAttribute("flagSets", ComparedFlags.of(sides, api));
             } catch (RefusedException e) {
+                if (e.status() == HttpStatus.FORBIDDEN.value() && !application.isEmpty() && !other.equals(ns)) {
+                    model.addAttribute("denied", application);
+                    return show(ns, new PromotionForm(here.with("application", null), List.of(), List.of()), shell, api,
+                            model, response);
+                }
                 Refusals.showAtForm(e, model, response);
             }
         }

@@ -7,6 +7,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Download;
+import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Slice;
 import dev.roster.internal.CipherMask;
 import dev.roster.internal.ReferenceSyntax;
@@ -20,12 +21,14 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** What an application ends up with, from which line, and what only the application can decide. */
 @Controller
@@ -50,7 +53,8 @@ class EffectiveController {
 
     @GetMapping
     String show(@PathVariable String ns, @RequestParam Map<String, String> sent,
-            @RequestParam(defaultValue = "0") int offset, Api api, Model model, HttpServletResponse response) {
+            @RequestParam(defaultValue = "0") int offset, Api api, Model model, HttpServletResponse response,
+            RedirectAttributes redirect) {
         Catalog catalog = new Catalog(api, ns);
         Address here = Address.of(ns, "effective").withSent(sent, "application", "profiles", "instance", "prefix", "q",
                 "show");
@@ -59,6 +63,10 @@ class EffectiveController {
             try {
                 resolve(catalog, here, offset, model);
             } catch (RefusedException e) {
+                if (e.status() == HttpStatus.FORBIDDEN.value()) {
+                    Flash.problem(redirect, "effective.denied", here.value("application"));
+                    return "redirect:" + Address.of(ns, "configs").with("q", here.value("application"));
+                }
                 Refusals.showAtForm(e, model, response);
             }
         }

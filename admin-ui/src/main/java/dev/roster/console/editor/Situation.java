@@ -134,7 +134,12 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
 
     /** Whether only review stands in the way of publishing at once, which admins may skip. */
     public boolean allowsEmergency() {
-        return rules.reviewRequired() && release == null && set == null;
+        return rules.reviewRequired() && isFree();
+    }
+
+    /** Whether neither a gray release nor a change set holds the change back. */
+    public boolean isFree() {
+        return release == null && set == null;
     }
 
     /** Whether items are changed only in the repository that the namespace follows. */

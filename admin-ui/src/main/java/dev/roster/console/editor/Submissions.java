@@ -59,7 +59,7 @@ class Submissions {
         if (situation.hasUnseenDraft(step)) {
             return Optional.of(EditFlaw.outdated("editor.flaw.draft"));
         }
-        if (!(urgent ? situation.allowsEmergency() : situation.isOpen(step.way(), action))) {
+        if (!(urgent ? situation.isFree() : situation.isOpen(step.way(), action))) {
             return Optional.of(EditFlaw.outdated("editor.flaw.way"));
         }
         if (urgent) {

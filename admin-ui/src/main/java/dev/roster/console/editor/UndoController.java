@@ -39,14 +39,14 @@ class UndoController {
     ModelAndView preview(@PathVariable String ns, @PathVariable String item, @PathVariable String path,
             @RequestParam(required = false) @Nullable Long to, @RequestParam(defaultValue = "0") long set,
             @RequestParam(defaultValue = "") String view, Rights rights, Api api, RedirectAttributes redirect) {
-        return Undo.of(editable(api, ns, item, rights), path, to, set).preview(view.equals("split"), redirect);
+        return Undo.of(editable(api, ns, item, path, rights), path, to, set).preview(view.equals("split"), redirect);
     }
 
     @PostMapping
     ModelAndView submit(@PathVariable String ns, @PathVariable String item, @PathVariable String path,
             @RequestParam(required = false) @Nullable Long to, Confirmation form, NextStep step, Rights rights, Api api,
             RedirectAttributes redirect) {
-        Undo undo = Undo.of(editable(api, ns, item, rights), path, to, step.set());
+        Undo undo = Undo.of(editable(api, ns, item, path, rights), path, to, step.set());
         Situation situation = undo.situation();
         boolean urgent = Boolean.TRUE.equals(form.urgent());
         EditFlaw flaw = undo.possible() && form.base() == undo.base()
@@ -68,8 +68,10 @@ class UndoController {
         return undo.again(step, flaw, redirect);
     }
 
-    private static Item editable(Api api, String ns, String name, Rights rights) {
-        rights.require(Permission.EDIT_ITEMS, ns, name);
+    private static Item editable(Api api, String ns, String name, String path, Rights rights) {
+        if (!path.equals("rollback") || !rights.mayUndo(ns, name)) {
+            rights.require(Permission.EDIT_ITEMS, ns, name);
+        }
         return new Item(api, ns, name);
     }
 }

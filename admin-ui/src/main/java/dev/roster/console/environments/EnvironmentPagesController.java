@@ -48,9 +48,7 @@ class EnvironmentPagesController {
 
     @GetMapping("/new")
     String createForm(@ModelAttribute("form") EnvironmentForm form, Rights rights, Api api, Model model) {
-        if (!rights.mayAnywhere(Permission.ADMINISTER)) {
-            rights.requireEverywhere(Permission.ADMINISTER);
-        }
+        rights.requireAnywhere(Permission.CREATE_NAMESPACE);
         model.addAttribute("former", deleted(api, form.name()).orElse(null));
         return VIEWS + "new";
     }
@@ -68,7 +66,7 @@ class EnvironmentPagesController {
 
     @GetMapping("/{environment}/copy")
     String copyForm(@PathVariable String environment, Rights rights, Api api, Model model) {
-        rights.require(Permission.READ_ALL, environment);
+        rights.requireAnywhere(Permission.CREATE_NAMESPACE);
         show(environment, api, model);
         return VIEWS + "copy";
     }

@@ -29,8 +29,7 @@ record ApplicationTab(String application, Tab tab) {
         return switch (parts[4]) {
             case "apps" -> of(name, below.isEmpty() ? Tab.OVERVIEW : Tab.ACTIVITY);
             case "effective" -> of(parameter.apply("application"), Tab.CONFIGURATION);
-            case "flags" -> of(below.isEmpty() ? parameter.apply("set") : name, Tab.FLAGS)
-                    .filter(one -> !one.application.equals("application"));
+            case "flags" -> of(below.isEmpty() ? parameter.apply("set") : name, Tab.FLAGS);
             case "services" -> of(name,
                     Map.of("routing", Tab.TRAFFIC, "log-levels", Tab.LOG_LEVELS).getOrDefault(below, Tab.INSTANCES));
             case "applications" -> of(name, Tab.ACCESS);
@@ -40,6 +39,7 @@ record ApplicationTab(String application, Tab tab) {
 
     private static Optional<ApplicationTab> of(@Nullable String name, Tab tab) {
         return Optional.ofNullable(name).filter(NAME.asMatchPredicate())
+                .filter(valid -> !valid.equals("application") && !valid.startsWith("roster."))
                 .map(valid -> new ApplicationTab(Lanes.baselineOf(valid), tab));
     }
 

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -144,8 +145,8 @@ public final class ServerTexts {
     }
 
     /** Makes sentences of a message about Roster's own objects. */
-    public String plain(String english) {
-        return sentences(terms(english));
+    public String plain(@Nullable String english) {
+        return english == null ? "" : sentences(terms(english));
     }
 
     /** Names durations, environments, holders and the items of flags and routing as pages do. */

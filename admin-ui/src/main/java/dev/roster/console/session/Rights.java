@@ -67,7 +67,8 @@ public record Rights(Permissions permissions) {
 
     /** Whether there is anything for the user in a namespace. */
     public boolean enter(String namespace) {
-        return !permissions.everywhere().isEmpty() || !permissions.in(namespace).isEmpty();
+        return !permissions.everywhere().isEmpty() || permissions.in(namespace).stream()
+                .anyMatch(held -> held.permission() != Permission.CREATE_NAMESPACE);
     }
 
     /** Whether there is nothing for the user anywhere. */
@@ -77,12 +78,18 @@ public record Rights(Permissions permissions) {
 
     /** The namespaces in which the user was granted something, in order. */
     public List<String> namespaces() {
-        return permissions.granted().stream().flatMap(some -> some.namespaces().stream()).sorted().toList();
+        return permissions.granted().stream().flatMap(some -> some.namespaces().stream()).filter(this::enter).sorted()
+                .toList();
     }
 
     /** Stops a page that needs a permission in all namespaces. */
     public void requireEverywhere(Permission permission) {
         require(mayEverywhere(permission), permission, null, "");
+    }
+
+    /** Stops a page that needs a permission in any namespace. */
+    public void requireAnywhere(Permission permission) {
+        require(mayAnywhere(permission), permission, null, "");
     }
 
     /** Stops a page that needs a permission on everything in a namespace. */

@@ -38,7 +38,7 @@ class DashboardPagesTest extends ConsoleTest {
         assertThat(browser.page().select("#attention + table tbody td:last-child a").eachAttr("href")).containsExactly(
                 "/console/ns/" + namespace + "/services/orders?show=attention",
                 "/console/ns/" + namespace + "/configs/limits#clients",
-                "/console/ns/" + first + "/services/planned/subscribers");
+                "/console/ns/" + first + "/services/planned");
         browser.click("Show all 2");
         assertThat(browser.rows("#namespaces")).containsExactly(
                 List.of(namespace, "Down: 2 findings", "1", "1 of 2", "1", "Reader", "No review needed"),
