@@ -79,12 +79,27 @@ class PropertyEditsPropertyTest {
             try {
                 String result = new SettingsText(text.format, text.text())
                         .with(new SettingsText(from), List.of(new Slot(Map.of(), Setting.identity(name)))).content();
-                assertThat(load(text.format, result)).as(about).isEqualTo(expected);
+                assertThat(inEffect(name, load(text.format, result))).as(about).isEqualTo(inEffect(name, expected));
             } catch (PropertyEditException e) {
                 assertThat(text.documents.get(document).get(element).traits()).as("%s%n%s", about, e.getMessage())
                         .containsAnyOf(Trait.ANCHORED, Trait.INHERITED);
             }
         }
+    }
+
+    /** Returns the documents without one setting, and then its values from the last that has it, as Spring binds them. */
+    private static List<Map<String, String>> inEffect(String name, List<Map<String, String>> documents) {
+        List<Map<String, String>> result = new ArrayList<>();
+        Map<String, String> winning = Map.of();
+        for (Map<String, String> document : documents) {
+            Map<String, String> own = new HashMap<>(document);
+            own.keySet().removeIf(other -> !other.equals(name) && !other.startsWith(name + "["));
+            winning = own.isEmpty() ? winning : own;
+            result.add(new HashMap<>(document));
+            result.getLast().keySet().removeAll(own.keySet());
+        }
+        result.add(winning);
+        return result;
     }
 
     private void edit(RandomDocument text, PropertyEdits original, List<Map<String, String>> before)
