@@ -11886,7 +11886,7 @@ components:
       required: [namespace, kind, number, title, author, since]
       properties:
         namespace: {type: string}
-        kind: {type: string, description: '`correct` your rejected change set, `publish` an approved one, `review` one, `reply` to a comment, or review an `emergency`'}
+        kind: {type: string, description: '`correct` your rejected change set, `publish` an approved one, `review` one, `reply` to a comment, or review an `emergency`; `start` an approved gray release, `update` an outdated draft, `fix` an invalid one, `wait` for a gray release, or `abandon` a change set that is already in effect'}
         number: {type: integer, format: int64, description: 'The id of the change set, or the version of the emergency'}
         title: {type: string, description: 'The title of the change set, or the item of the emergency'}
         author: {type: string}
@@ -13270,7 +13270,7 @@ components:
         verdicts: {type: array, items: {$ref: '#/components/schemas/ChangeSetVerdict'}}
         publishAt: {type: string, format: date-time, description: 'When it is published by itself; in review, only if it is approved before'}
         scheduledBy: {type: string, description: In whose name}
-        failure: {type: string, description: Why it could not be published when it was due}
+        failure: {type: string, description: 'Why it could not be published when it was due; while it has a `publishAt`, why it will not be'}
         published: {type: array, items: {$ref: '#/components/schemas/PublishedDraft'}}
         history: {type: array, items: {$ref: '#/components/schemas/HistoryEntry'}, description: 'What was decided about it, oldest first; only when a single one is read'}
         secret: {$ref: '#/components/schemas/ProposedSecret'}
@@ -13278,8 +13278,11 @@ components:
           type: array
           items: {type: string}
           description: >-
-            What the caller may do with it now; only when it is read. The actions of `actOnChangeSet`, `save_draft`, `remove_draft`,
+            What the caller may do with it now; only when it is read. The actions of `actOnChangeSet`, `save_draft`, `remove_draft`, `start_gray_release`,
             and `publish_in_emergency` if only an emergency publishes it. A publication can still fail because of a draft
+        gray: {type: boolean, description: 'True if its review was requested for a gray release. Unless it is open, only that or an emergency publishes it'}
+        inEffect: {type: array, items: {type: string}, description: 'The items for which a later change has done what their draft would do; only when a single one is read'}
+        commentsLeft: {type: integer, format: int32, description: 'How many more comments it takes; only when a single one is read. Decisions have no limit'}
     ChangeSetDraft:
       type: object
       required: [name, action, baseVersion, savedBy, savedAt]
@@ -13328,6 +13331,7 @@ components:
         publishAt: {type: string, format: date-time, description: 'At most 366 days ahead; to schedule, or to request a review'}
         items: {type: array, minItems: 1, items: {type: string}, description: 'Names of the items to publish, by default all'}
         emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace requires, in one line; to publish, for admins of the namespace'}
+        gray: {type: boolean, description: 'To request a review: whether only a gray release may publish it. By default as in its last review'}
 
     PropertyOrigin:
       type: object

@@ -1,5 +1,6 @@
 package dev.roster.console.activity;
 
+import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.PreviewedChange;
 import dev.roster.api.config.UndoRequest;
 import dev.roster.api.config.UndoResult;
@@ -134,6 +135,12 @@ class UndoPageController {
         // An undo acts at once, and so ends what the default plan is rolling out for the same items.
         model.addAttribute("aborted", overview.grayReleases().stream()
                 .filter(release -> result.changes().stream().anyMatch(change -> change.name().equals(release.name())))
+                .toList());
+        model.addAttribute("pending", api
+                .all(ApiCall.get("/namespaces/{namespace}/change-sets", ns).query("pending", true),
+                        ChangeSetSummary.class)
+                .filter(set -> result.changes().stream()
+                        .anyMatch(change -> set.items() != null && set.items().contains(change.name())))
                 .toList());
         Map<String, Long> others = result.companions();
         if (others != null) {

@@ -52,7 +52,7 @@ class ChangeSetController {
 
     /** What the forms of the page have fields for. */
     record Typed(@Nullable String comment, @Nullable String at, @Nullable String emergency,
-            @Nullable String accept) {}
+            @Nullable String accept, @Nullable Boolean gray) {}
 
     @GetMapping
     String show(@PathVariable String ns, @PathVariable long id,
@@ -121,6 +121,7 @@ class ChangeSetController {
     private ChangeSetActionRequest request(String step, String item, Typed typed) {
         return new ChangeSetActionRequest(ACTIONS.get(step), Forms.textOrNull(typed.comment()),
                 Optional.ofNullable(typed.at()).flatMap(moments::parse).orElse(null),
-                step.equals("part") ? List.of(item) : null, typed.emergency());
+                step.equals("part") ? List.of(item) : null, typed.emergency(),
+                step.equals("ask") ? Boolean.TRUE.equals(typed.gray()) : null);
     }
 }

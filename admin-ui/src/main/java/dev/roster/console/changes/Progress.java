@@ -29,14 +29,18 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, boolean s
         if (!finished() && secretOutdated) {
             return "secret-outdated";
         }
+        if (needless()) {
+            return "in-effect";
+        }
         if (!is(Status.REJECTED) && blocked()) {
             return stale() > 0 ? "stale" : failing > 0 ? "failing" : "gray";
         }
+        String ready = Boolean.TRUE.equals(set.gray()) ? "ready-gray" : "ready";
         return switch (set.status()) {
             case OPEN -> rules.reviewRequired() ? "unasked" : "ready";
-            case IN_REVIEW, APPROVED -> missing() == 0 ? "ready" : awaitsUser() ? "yours" : "others";
+            case IN_REVIEW, APPROVED -> missing() == 0 ? ready : awaitsUser() ? "yours" : "others";
             case REJECTED -> "rejected";
-            case SCHEDULED -> missing() > 0 ? "short" : "scheduled";
+            case SCHEDULED -> set.failure() != null ? "held" : "scheduled";
             case PUBLISHED -> "published";
             case ABANDONED -> "abandoned";
         };
@@ -83,6 +87,15 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, boolean s
         return drafts.stream().filter(Draft::stale).count();
     }
 
+    /** Whether a later change has done what a draft would do. */
+    public boolean inEffect(Draft draft) {
+        return set.inEffect() != null && set.inEffect().contains(draft.name());
+    }
+
+    public boolean needless() {
+        return !drafts.isEmpty() && drafts.stream().allMatch(this::inEffect);
+    }
+
     public long gray() {
         return drafts.stream().filter(draft -> draft.gray() != null).count();
     }
@@ -102,7 +115,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, boolean s
 
     /** Whether the user's approval would bring it further. */
     public boolean awaitsUser() {
-        return may("approve") && (!approvers().contains(user) || approvals() >= rules.approvals());
+        return may("approve") && !needless() && (!approvers().contains(user) || approvals() >= rules.approvals());
     }
 
     /** Whether it can become a gray release. */

@@ -122,7 +122,7 @@ class StepsController {
     private static boolean canBegin(Situation situation) {
         ChangeSet set = situation.set();
         return set != null && set.drafts().size() == 1 && situation.current() != null && situation.release() == null
-                && set.actions() != null && set.actions().contains("publish");
+                && set.actions() != null && set.actions().contains("start_gray_release");
     }
 
     private static ModelAndView page(EditForm form, NextStep step, String compared, Steps steps) {

@@ -107,7 +107,8 @@ class Submissions {
                                         ? ChangeSetActionRequest.Action.REQUEST_REVIEW
                                         : ChangeSetActionRequest.Action.SCHEDULE,
                                 null,
-                                step.way() == Way.SCHEDULE ? moments.parse(step.at()).orElseThrow() : null, null)));
+                                step.way() == Way.SCHEDULE ? moments.parse(step.at()).orElseThrow() : null, null, null,
+                                step.way() == Way.GRAY ? true : null)));
             }
             String saved = "way.saved." + (review && step.way() == Way.SCHEDULE ? Way.REVIEW : step.way());
             Flash.done(redirect, saved, item.name(), set.id());
@@ -153,8 +154,8 @@ class Submissions {
         }
         boolean titled = !step.comment().isEmpty() && step.comment().length() <= MAX_TITLE_CHARS;
         String title = titled ? step.comment() : message("way.title." + change.action(), item.name());
-        return item.api().ask(ApiCall.post(Item.SETS, item.namespace()).body(new ChangeSetRequest(title,
-                step.way() == Way.GRAY ? message("way.GRAY.description") : null, List.of(change))),
+        return item.api().ask(
+                ApiCall.post(Item.SETS, item.namespace()).body(new ChangeSetRequest(title, null, List.of(change))),
                 ChangeSet.class);
     }
 

@@ -114,7 +114,13 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
                     List.of(status(set) + " " + api.link(id), "Title: " + set.title(), "Author: " + set.author()));
             Optional.ofNullable(set.description()).ifPresent(text -> head.add("Description: " + text));
             Optional.ofNullable(set.publishAt()).ifPresent(time -> head.add("Scheduled for: " + time));
-            Optional.ofNullable(set.failure()).ifPresent(text -> head.add("Failure: " + text));
+            Optional.ofNullable(set.failure()).ifPresent(
+                    text -> head.add((set.publishAt() == null ? "Failure: " : "Will not be published then: ") + text));
+            if (Boolean.TRUE.equals(set.gray())) {
+                head.add("Gray release: for some clients first, with 'rollout start ITEM --change=" + id + "'");
+            }
+            Optional.ofNullable(set.inEffect()).filter(items -> !items.isEmpty())
+                    .ifPresent(items -> head.add("Already in effect: " + String.join(", ", items)));
             set.verdicts().forEach(one -> head.add((one.approved() ? "Approved by " : "Rejected by ") + one.reviewer()
                     + held(one) + (one.comment() == null ? "" : ": " + one.comment())));
             Objects.requireNonNullElse(set.history(), List.<HistoryEntry>of())

@@ -73,7 +73,7 @@ final class DraftCommand extends ApiCommand {
         new CheckOption().requireNoError(api, List.of(new Document(item, item, current.format(), text, current)));
         ConfigChangeRequest change = PublishOptions.of("Drafted by an assistant (MCP)", null).change(item,
                 current.version(), current.format(), text);
-        ChangeSet set = ChangeSets.propose(api, title, List.of(change), false);
+        ChangeSet set = ChangeSets.propose(api, title, List.of(change));
         return Result.of(set, "Saved as a draft in change set " + set.id()
                 + ". Nothing is published. A person can review it at " + api.link(set.id()));
     }

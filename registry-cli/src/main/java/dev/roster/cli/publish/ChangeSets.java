@@ -27,10 +27,8 @@ public final class ChangeSets {
      * Creates a change set. If a draft is rejected, it is abandoned.
      *
      * @param title null for the names of the items
-     * @param review whether to request its review
      */
-    public static ChangeSet propose(NamespaceApi api, @Nullable String title, List<ConfigChangeRequest> changes,
-            boolean review) {
+    public static ChangeSet propose(NamespaceApi api, @Nullable String title, List<ConfigChangeRequest> changes) {
         String line = Objects.toString(title, "").lines().filter(text -> !text.isBlank()).findFirst()
                 .orElse("Change " + changes.stream().map(ConfigChangeRequest::name).collect(Collectors.joining(", ")));
         ChangeSet set = api.ask(api.post("/change-sets").body(new ChangeSetRequest(
@@ -50,7 +48,25 @@ public final class ChangeSets {
             act(api, set.id(), set.number(), ChangeSetActionRequest.Action.ABANDON, null);
             throw e;
         }
-        return review ? act(api, set.id(), set.number(), ChangeSetActionRequest.Action.REQUEST_REVIEW, null) : set;
+        return set;
+    }
+
+    /**
+     * Requests the review of some changes, unless a change set already makes them, and returns the id of the change set.
+     *
+     * @param gray whether only a gray release may publish it
+     */
+    static long submit(NamespaceApi api, @Nullable String title, List<ConfigChangeRequest> changes, boolean gray) {
+        return findSame(api, changes, draft -> true)
+                .filter(id -> !gray
+                        || Boolean.TRUE.equals(api.ask(api.get("/change-sets/{id}", id), ChangeSet.class).gray()))
+                .orElseGet(() -> {
+                    ChangeSet set = propose(api, title, changes);
+                    return api.ask(api.post("/change-sets/{id}/actions", set.id()).replacing(set.number())
+                            .body(new ChangeSetActionRequest(ChangeSetActionRequest.Action.REQUEST_REVIEW, null, null,
+                                    null, null, gray ? true : null)),
+                            ChangeSet.class).id();
+                });
     }
 
     /**

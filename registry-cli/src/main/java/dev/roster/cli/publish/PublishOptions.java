@@ -89,15 +89,23 @@ public final class PublishOptions {
      */
     public Published publish(NamespaceApi api, Supplier<Published> directly,
             Supplier<List<ConfigChangeRequest>> drafts) {
+        return publish(api, directly, drafts, false);
+    }
+
+    /**
+     * Makes a change, as above.
+     *
+     * @param gray whether a review is requested for a gray release
+     */
+    public Published publish(NamespaceApi api, Supplier<Published> directly,
+            Supplier<List<ConfigChangeRequest>> drafts, boolean gray) {
         try {
             return directly.get();
         } catch (RosterRejectedException e) {
             if (!e.is("review-required") || emergency != null) {
                 throw e;
             }
-            List<ConfigChangeRequest> changes = drafts.get();
-            return new Published(List.of(), ChangeSets.findSame(api, changes, draft -> true)
-                    .orElseGet(() -> ChangeSets.propose(api, comment, changes, true).id()));
+            return new Published(List.of(), ChangeSets.submit(api, comment, drafts.get(), gray));
         }
     }
 }

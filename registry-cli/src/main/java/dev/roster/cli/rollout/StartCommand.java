@@ -108,7 +108,8 @@ final class StartCommand extends ApiCommand {
         Published published = publishing.publish(api,
                 () -> startGray(api, document.item(), document.version(), document.format(), document.text()),
                 () -> List.of(
-                        publishing.change(document.item(), document.version(), document.format(), document.text())));
+                        publishing.change(document.item(), document.version(), document.format(), document.text())),
+                true);
         document.remember(api, published);
         documents.noteFile(api, document);
         if (published.changeSet() != null) {

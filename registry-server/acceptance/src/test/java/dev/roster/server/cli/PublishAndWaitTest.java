@@ -216,6 +216,7 @@ class PublishAndWaitTest extends CommandTest {
         become(user("rita", "editor", false));
         roster(0, "change approve 1");
 
+        assertThat(roster(0, "change show 1")).contains("Gray release");
         roster(0, "rollout start orders --change=1 --steps=10,50 --interval=1h");
         assertThat(roster(0, "rollout status")).contains("running", "1/2");
         roster(0, "rollout promote orders --force");

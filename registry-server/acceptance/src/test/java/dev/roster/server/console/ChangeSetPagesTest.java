@@ -75,7 +75,7 @@ class ChangeSetPagesTest extends ChangesTest {
         push("Approve 1 item", Map.of("comment", "fits"));
         assertThat(shown("#reviews")).contains("changes-editor", "Approved");
         assertThat(shown("#history")).contains("changes-editor approved it", "fits");
-        assertThat(browser.link("Step by step…").attr("href")).endsWith("/editor/steps?item=orders&set=1");
+        assertThat(browser.link("As a gray release…").attr("href")).endsWith("/editor/steps?item=orders&set=1");
         push("Publish 1 item");
 
         assertThat(shown("#published")).contains("orders version 2");

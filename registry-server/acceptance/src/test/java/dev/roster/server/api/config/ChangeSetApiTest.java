@@ -48,7 +48,7 @@ class ChangeSetApiTest extends ServerTest {
         assertThat(published.published()).singleElement().satisfies(one -> assertThat(one.version()).isEqualTo(1));
         assertThat(read(send(asAdmin(namespace + "/configs/orders")), ConfigItem.class).content()).isEqualTo("a: 1\n");
         assertThat(read(send(asAdmin(path)), ChangeSet.class)).usingRecursiveComparison()
-                .ignoringFields("history", "actions")
+                .ignoringFields("history", "actions", "inEffect", "commentsLeft")
                 .isEqualTo(published);
         assertProblem(act(path, 5, "{\"action\":\"reopen\"}"), 409, "conflict");
     }

@@ -214,6 +214,16 @@ public final class WriteRules {
             return vault.seal(view, item.secretPlace(), kept.format(), kept.content());
         }
 
+        /** Returns whether a stored draft still passes the checks of its item, which may have changed. */
+        public boolean passes(ItemChange.Publish draft) {
+            try {
+                draft.publication().unmarked().requireAllowed(draft.item(), checks);
+                return true;
+            } catch (ConfigException.InvalidDocumentException _) {
+                return false;
+            }
+        }
+
         /** Validates a repair that has to be reviewed, and returns it as it is stored. */
         public SecretVault.Sealed draft(ItemChange.Repair repair) {
             Publication kept = repaired(repair.item(), repair.publication());

@@ -54,13 +54,13 @@ public final class Migrations {
 
     /**
      * Also knows the records that keep their old format unless they have a new field: a policy's data query, a group's right to
-     * read secrets, a forecast's requirements, a change set's secret, a token's pattern, a pipeline's account.
+     * read secrets, a forecast's requirements, a change set's secret or gray release, a token's pattern, a pipeline's account.
      */
     public static boolean hasNewFormat(Key key, Value value) {
         return hasNewFormat(key) || (ROLLOUT_POLICIES.contains(key) && new ValueReader(value, 3).version() == 3)
+                || (CHANGE_SETS.contains(key) && new ValueReader(value, 3).version() > 1)
                 || (TOKENS.contains(key) && new ValueReader(value, 5).version() == 5)
-                || ((GROUPS.contains(key) || APPLICATIONS.contains(key) || FORECASTS.contains(key)
-                        || CHANGE_SETS.contains(key))
+                || ((GROUPS.contains(key) || APPLICATIONS.contains(key) || FORECASTS.contains(key))
                         && new ValueReader(value, 2).version() == 2);
     }
 

@@ -69,8 +69,9 @@ final class ChangeSetActionController {
             ChangeSetActionRequest request) {
         return switch (request.action()) {
             case REQUEST_REVIEW -> request.publishAt() == null
-                    ? reviews.request(caller, key, seen)
-                    : publisher.confirming(caller, key, () -> reviews.request(caller, key, seen, request.publishAt()));
+                    ? reviews.request(caller, key, seen, null, request.gray())
+                    : publisher.confirming(caller, key,
+                            () -> reviews.request(caller, key, seen, request.publishAt(), request.gray()));
             case APPROVE -> reviews.approve(caller, key, seen, request.comment());
             case REJECT -> reviews.reject(caller, key, seen, request.comment());
             case REOPEN -> reviews.reopen(caller, key, seen);

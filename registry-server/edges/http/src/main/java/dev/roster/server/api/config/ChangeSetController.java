@@ -99,7 +99,7 @@ final class ChangeSetController {
         long revision = fence.await(options.linearizable(), options.minRevision());
         var set = sets.get(caller, key);
         return ResponseEntity.ok().headers(answer(HttpStatus.OK, revision, set).getHeaders())
-                .body(ChangeSetRecords.set(set, sets.history(set), sets.actions(caller, set)));
+                .body(ChangeSetRecords.set(set, sets.history(set), sets.actions(caller, set), sets.inEffect(set)));
     }
 
     static ChangeSetKey key(String namespace, long id) {

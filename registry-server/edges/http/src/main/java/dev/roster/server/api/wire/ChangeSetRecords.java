@@ -15,6 +15,7 @@ import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
 import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.config.changeset.ChangeSetAction;
 import dev.roster.server.config.changeset.ChangeSetKey;
+import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.reference.SecretChange;
 import dev.roster.server.history.Decision;
@@ -28,7 +29,7 @@ public final class ChangeSetRecords {
 
     /** Returns a change set, without its documents. */
     public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set) {
-        return set(set, null, null);
+        return set(set, null, null, null);
     }
 
     public static HistoryEntry entry(Decision decision) {
@@ -40,7 +41,7 @@ public final class ChangeSetRecords {
     }
 
     public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set, @Nullable List<Decision> history,
-            @Nullable List<ChangeSetAction> actions) {
+            @Nullable List<ChangeSetAction> actions, @Nullable List<ItemName> inEffect) {
         SecretChange secret = set.about().secret();
         ChangeSetKey key = set.key();
         Schedule schedule = set.schedule();
@@ -60,7 +61,9 @@ public final class ChangeSetRecords {
                         : new ProposedSecret(secret.name().path(),
                                 SecretChangeRequest.Action.valueOf(secret.action().name()),
                                 secret.baseNumber(), secret.fields(), secret.sharedWith()),
-                names(actions));
+                names(actions), set.about().gray() ? true : null,
+                inEffect == null ? null : inEffect.stream().map(ItemName::value).toList(),
+                history == null ? null : Math.max(0, ChangeSets.MAX_CONVERSATION - history.size()));
     }
 
     private static @Nullable List<String> names(@Nullable List<ChangeSetAction> actions) {

@@ -69,9 +69,49 @@ final class Approvals {
 
     /**
      * Returns a change set for display: while it is pending, its verdicts say whether they are held. One that cannot be
-     * published for that reason is in review again.
+     * published for that reason is in review again. One with a schedule says why that would fail now.
      */
     static ChangeSet withHolds(ReadView view, ChangeSet set) {
+        ChangeSet judged = withJudgedVerdicts(view, set);
+        // The view of an update does not have the history entry that identifies its user.
+        if (set.schedule() == null
+                || ChangeSetUpdate.find(view, set.key()).filter(stored -> stored.number() == set.number()).isEmpty()) {
+            return judged;
+        }
+        return whyHeld(view, set)
+                .or(() -> set.drafts().stream().filter(draft -> Drafts.isOutdated(view, set, draft)).findFirst()
+                        .map(draft -> "Item " + draft.item() + " was changed after its draft was written"))
+                .map(why -> judged.withFailure(why + ".")).orElse(judged);
+    }
+
+    /** Returns why the users of a stored change set keep its schedule from taking effect. */
+    static Optional<String> whyHeld(ReadView view, ChangeSet set) {
+        ChangeSet.Schedule schedule = set.schedule();
+        if (schedule == null) {
+            return Optional.empty();
+        }
+        if (BlockIndex.read(view).covers(view, schedule.by())) {
+            return Optional.of("It was scheduled by " + schedule.by() + ", who is blocked");
+        }
+        if (isDeleted(view, set, schedule.by(), set.updatedAt())) {
+            return Optional.of("It was scheduled by " + schedule.by() + ", who has been deleted");
+        }
+        ReviewRules rules = NamespaceRules.read(view, set.key().namespace());
+        if (set.status() != ChangeSet.Status.SCHEDULED || suffice(view, set, rules)) {
+            return Optional.empty();
+        }
+        StringBuilder why = new StringBuilder(
+                "It has " + count(view, set, rules) + " of " + rules.approvals() + " approvals");
+        judge(view, set, rules).forEach(verdict -> why.append(switch (verdict.held()) {
+            case null -> "";
+            case DELETED -> "; " + verdict.reviewer() + " has been deleted";
+            case BLOCKED -> "; " + verdict.reviewer() + " is blocked";
+            case SAME_PERSON -> "; " + verdict.reviewer() + " is the same person as an author or another approver";
+        }));
+        return Optional.of(why.toString());
+    }
+
+    private static ChangeSet withJudgedVerdicts(ReadView view, ChangeSet set) {
         if (set.status().isFinal() || set.verdicts().isEmpty()) {
             return set;
         }

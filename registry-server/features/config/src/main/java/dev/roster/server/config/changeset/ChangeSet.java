@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param verdicts each reviewer's latest verdict on the current drafts, in chronological order
  * @param schedule the scheduled publication, null unless the status is {@code SCHEDULED} or {@code IN_REVIEW}; never
  *     due while in review
- * @param failure why the scheduled publication failed, null if it has not failed since the last update
+ * @param failure why the scheduled publication failed, null if it has not failed since the last update. With a
+ *     schedule, why it would fail now; that is not stored
  * @param published what was published of it
  */
 public record ChangeSet(ChangeSetKey key, long number, About about, Status status, String author, Instant createdAt,
@@ -120,8 +121,10 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
     /** Returns the items that it is to change, and those that it has changed; for a secret, the item whose roles apply. */
     public List<ItemName> items() {
         SecretChange secret = about.secret();
-        return secret != null ? List.of(secret.name().owner().name()) : Stream.concat(drafts.stream().map(DraftEntry::item), published.stream().map(PublishedDraft::item))
-                .distinct().toList();
+        return secret != null
+                ? List.of(secret.name().owner().name())
+                : Stream.concat(drafts.stream().map(DraftEntry::item), published.stream().map(PublishedDraft::item))
+                        .distinct().toList();
     }
 
     /** Returns an updated copy with another status and no schedule. */
@@ -130,8 +133,19 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
                 published);
     }
 
+    /** Returns whether only a gray release or an emergency may publish it. An open one only remembers the wish. */
+    boolean needsGrayRelease() {
+        return about.gray() && status != Status.OPEN;
+    }
+
+    ChangeSet withGray(boolean gray) {
+        return new ChangeSet(key, number, new About(about.title(), about.description(), about.secret(), gray), status,
+                author, createdAt, updatedBy, updatedAt, drafts, verdicts, schedule, failure, published);
+    }
+
     ChangeSet numberedAtLeast(long floor) {
-        return new ChangeSet(key, Math.max(number, floor), about, status, author, createdAt, updatedBy, updatedAt, drafts,
+        return new ChangeSet(key, Math.max(number, floor), about, status, author, createdAt, updatedBy, updatedAt,
+                drafts,
                 verdicts, schedule, failure, published);
     }
 
@@ -167,13 +181,14 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
     }
 
     /**
-     * What a change set is about. This stays as it was created.
+     * What a change set is about. Only {@code gray} changes after it was created.
      *
      * @param title 1 to {@value #MAX_TITLE} characters
      * @param description to {@value #MAX_DESCRIPTION} characters, null if there is none
      * @param secret the change that it makes in place of drafts, null if it changes items
+     * @param gray whether its last review was requested for a gray release; never with a secret
      */
-    public record About(String title, @Nullable String description, @Nullable SecretChange secret) {
+    public record About(String title, @Nullable String description, @Nullable SecretChange secret, boolean gray) {
 
         public static final int MAX_TITLE = 200;
 
@@ -188,6 +203,10 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
                 throw new InvalidArgumentException("description", description,
                         "at most " + MAX_DESCRIPTION + " characters");
             }
+        }
+
+        public About(String title, @Nullable String description, @Nullable SecretChange secret) {
+            this(title, description, secret, false);
         }
 
         public About(String title, @Nullable String description) {

@@ -7,7 +7,6 @@ import dev.roster.server.config.NamespaceRules.ReviewRules;
 import dev.roster.server.config.changeset.ChangeSet.Status;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetStateException;
 import dev.roster.server.config.changeset.ChangeSetException.OwnApprovalException;
-import dev.roster.server.history.DecisionHistory;
 import dev.roster.server.problem.ReportedException;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
@@ -34,7 +33,9 @@ public enum ChangeSetAction {
             Status.SCHEDULED),
     /** Whether each draft is accepted shows only when it is published. */
     PUBLISH("open or approved", Status.OPEN, Status.APPROVED),
-    /** Bypasses a pending review; a rejected change set must be reopened first. */
+    /** Stages its only draft. */
+    START_GRAY_RELEASE("open or approved", Status.OPEN, Status.APPROVED),
+    /** Bypasses a pending review or a planned gray release; a rejected change set must be reopened first. */
     PUBLISH_IN_EMERGENCY("open, in review or approved", Status.OPEN, Status.IN_REVIEW, Status.APPROVED),
     /** In review, the schedule takes effect with the last approval. */
     SCHEDULE("open, in review or approved", Status.OPEN, Status.IN_REVIEW, Status.APPROVED),
@@ -88,6 +89,12 @@ public enum ChangeSetAction {
             case PUBLISH -> {
                 requireChanges(view, set, "with a draft");
                 Approvals.require(view, set);
+                requireForAllClients(set);
+            }
+            case START_GRAY_RELEASE -> {
+                requireChanges(view, set, "with a draft");
+                Approvals.require(view, set);
+                Drafts.requireStageable(view, set);
             }
             case PUBLISH_IN_EMERGENCY -> {
                 Emergency.authorize(caller, set.key().namespace());
@@ -95,14 +102,20 @@ public enum ChangeSetAction {
             }
             case SCHEDULE -> {
                 caller.requireKnownLater();
+                requireForAllClients(set);
                 requireChanges(view, set, "with a draft");
                 if (set.status() != Status.IN_REVIEW) {
                     Approvals.require(view, set);
                 }
             }
-            // Comments must not push the approvals out.
-            case COMMENT -> requireThat(view.count(ChangeSetKeys.history(set.key()).keys()) < DecisionHistory.KEPT / 2,
-                    set, "with fewer than " + DecisionHistory.KEPT / 2 + " comments and decisions");
+            case COMMENT -> {
+                if (view.count(ChangeSetKeys.history(set.key()).keys()) >= ChangeSets.MAX_CONVERSATION) {
+                    throw new ChangeSetStateException(set.key(),
+                            "takes no more comments, because its history has reached "
+                                    + ChangeSets.MAX_CONVERSATION
+                                    + " entries. Decisions are still possible, and an approval or rejection can have a comment");
+                }
+            }
             case REMOVE_DRAFT, REJECT, REOPEN, ABANDON -> {
             }
         }
@@ -117,6 +130,14 @@ public enum ChangeSetAction {
             Approvals.findAuthor(view, set, caller.name()).ifPresent(author -> {
                 throw new OwnApprovalException(set.key(), caller.name(), author);
             });
+        }
+    }
+
+    private static void requireForAllClients(ChangeSet set) {
+        if (set.needsGrayRelease()) {
+            throw new ChangeSetStateException(set.key(),
+                    "was submitted for review as a gray release, so it is not published "
+                            + "to all clients at once. Start its gray release after approval, or reopen it and request review without one");
         }
     }
 

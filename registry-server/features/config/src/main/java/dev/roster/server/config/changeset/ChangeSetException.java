@@ -38,6 +38,10 @@ public abstract sealed class ChangeSetException extends ReportedException {
             super(ProblemKind.CONFLICT, "Change set " + key + " is "
                     + status.name().toLowerCase(Locale.ROOT).replace('_', ' ') + "; it must be " + needed);
         }
+
+        ChangeSetStateException(ChangeSetKey key, String predicate) {
+            super(ProblemKind.CONFLICT, "Change set " + key + " " + predicate);
+        }
     }
 
     /** The change set has no draft of the item. */

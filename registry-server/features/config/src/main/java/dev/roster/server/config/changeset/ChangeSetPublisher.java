@@ -30,7 +30,6 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
-import dev.roster.server.security.BlockIndex;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
@@ -139,8 +138,8 @@ public final class ChangeSetPublisher {
         caller.requireSomewhere(Role.EDITOR, key.namespace(), Kind.ITEMS);
         return releases.commit(view -> {
             ChangeSet set = ChangeSetUpdate.read(view, key);
-            ChangeSetAction.PUBLISH.require(view, caller, set);
-            if (set.drafts().size() != 1 || !(Drafts.change(view, set, chosen(set, Set.of(item))
+            ChangeSetAction.START_GRAY_RELEASE.require(view, caller, set);
+            if (!(Drafts.change(view, set, chosen(set, Set.of(item))
                     .getFirst()) instanceof ItemChange.Publish document)) {
                 throw new ChangeSetStateException(key, set.status(), "with one draft, which publishes " + item);
             }
@@ -217,7 +216,7 @@ public final class ChangeSetPublisher {
         if (seen == null || schedule == null || seen.status() != Status.SCHEDULED) {
             return Optional.empty();
         }
-        Optional<String> held = whyHeld(store.view(), seen, schedule);
+        Optional<String> held = Approvals.whyHeld(store.view(), seen);
         if (held.isPresent()) {
             return AuditContext
                     .outside(() -> failed(key, seen, held.get() + ". Publish or schedule it again, or abandon it."));
@@ -227,10 +226,9 @@ public final class ChangeSetPublisher {
             return Optional.of(publish(key, author, Set.of(), null, UnaryOperator.identity(),
                     (view, set) -> {
                         requireDue(set, schedule);
-                        if (whyHeld(view, set, schedule).isPresent()) {
+                        if (Approvals.whyHeld(view, set).isPresent()) {
                             throw new ChangeSetMismatchException(key, set.number());
                         }
-                        Approvals.require(view, set);
                     }));
         } catch (ChangeSetMismatchException | ChangeSetNotFoundException e) {
             return Optional.empty();
@@ -242,16 +240,6 @@ public final class ChangeSetPublisher {
                 | SecretException e) {
             return AuditContext.outside(() -> failed(key, seen, e.getMessage()));
         }
-    }
-
-    private static Optional<String> whyHeld(ReadView view, ChangeSet set, Schedule schedule) {
-
-        if (BlockIndex.read(view).covers(view, schedule.by())) {
-            return Optional.of("It was scheduled by " + schedule.by() + ", who is blocked");
-        }
-        return Approvals.isDeleted(view, set, schedule.by(), set.updatedAt())
-                ? Optional.of("It was scheduled by " + schedule.by() + ", who has been deleted")
-                : Optional.empty();
     }
 
     private static String outdated(VersionMismatchException e) {
@@ -297,7 +285,7 @@ public final class ChangeSetPublisher {
                         result.add(next);
                         return operations(view, set, chosen, next);
                     }).reviewedAfterwards(emergency)
-                    .exempt(Approvals.suffice(view, set, rules) ? Exemption.APPROVED : null);
+                    .exempt(Approvals.suffice(view, set, rules) && !set.needsGrayRelease() ? Exemption.APPROVED : null);
         });
         return result.getFirst();
     }

@@ -19,16 +19,18 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes and decodes stored change sets. Format version 1, or 2 with the change of a secret; a golden test guards the bytes. */
+/** Encodes and decodes stored change sets. Format version 1, 2 with the change of a secret, or 3 for a gray release, which has
+ * the fields of 1. A golden test guards the bytes. */
 final class ChangeSetRecord {
     private static final int VERSION = 1;
     private static final int WITH_SECRET = 2;
+    private static final int GRAY = 3;
 
     private ChangeSetRecord() {}
 
     static Value write(ChangeSet set) {
         SecretChange secret = set.about().secret();
-        ValueWriter writer = new ValueWriter(secret == null ? VERSION : WITH_SECRET)
+        ValueWriter writer = new ValueWriter(secret != null ? WITH_SECRET : set.about().gray() ? GRAY : VERSION)
                 .number(set.number())
                 .text(set.about().title())
                 .optionalText(set.about().description());
@@ -59,11 +61,11 @@ final class ChangeSetRecord {
     }
 
     static ChangeSet read(KeyValue stored) {
-        ValueReader reader = new ValueReader(stored.value(), WITH_SECRET);
+        ValueReader reader = new ValueReader(stored.value(), GRAY);
         ChangeSetKey key = ChangeSetKeys.readSet(stored.key());
         ChangeSet set = new ChangeSet(key, reader.number("number"),
                 new About(reader.text("title"), reader.optionalText("description"),
-                        reader.version() == WITH_SECRET ? secret(key, reader) : null),
+                        reader.version() == WITH_SECRET ? secret(key, reader) : null, reader.version() == GRAY),
                 reader.choice("status", Status.class), reader.text("author"), reader.instant("createdAt"),
                 reader.text("updatedBy"), reader.instant("updatedAt"), drafts(reader), verdicts(reader),
                 reader.flag("scheduled") ? new Schedule(reader.instant("publishAt"), reader.text("scheduledBy")) : null,

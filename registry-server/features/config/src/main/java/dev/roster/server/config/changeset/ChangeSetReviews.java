@@ -56,12 +56,33 @@ public final class ChangeSetReviews {
      * @param publishAt as for {@link ChangeSetPublisher#schedule}; null to leave that open
      */
     public ChangeSet request(Caller caller, ChangeSetKey key, long expectedNumber, @Nullable Instant publishAt) {
+        return request(caller, key, expectedNumber, publishAt, null);
+    }
+
+    /**
+     * Requests review, as above.
+     *
+     * @param gray whether it is to be a gray release; null for as in its last review, so that a correction does not lose that
+     */
+    public ChangeSet request(Caller caller, ChangeSetKey key, long expectedNumber, @Nullable Instant publishAt,
+            @Nullable Boolean gray) {
         ChangeSet.Schedule schedule = publishAt == null
                 ? null
                 : ChangeSetPublisher.checkedSchedule(caller, publishAt, clock.instant());
-        return move(caller, ChangeSetAction.REQUEST_REVIEW, key, expectedNumber, Kind.PROPOSED, null,
-                (set, now) -> set.with(Status.IN_REVIEW, caller.name(), now).withVerdicts(List.of())
-                        .withSchedule(schedule));
+        return ChangeSetUpdate.commit(store, caller, ChangeSetAction.REQUEST_REVIEW, key, expectedNumber,
+                (view, set) -> {
+                    boolean isGray = gray == null ? set.about().gray() : gray;
+                    if (isGray) {
+                        Drafts.requireStageable(view, set);
+                        if (publishAt != null) {
+                            throw new InvalidArgumentException("publishAt", publishAt, "no time for a gray release");
+                        }
+                    }
+                    return ChangeSetUpdate
+                            .of(set.with(Status.IN_REVIEW, caller.name(), clock.instant()).withVerdicts(List.of())
+                                    .withSchedule(schedule).withGray(isGray))
+                            .decided(view, Kind.PROPOSED, caller.name(), null);
+                });
     }
 
     /**
@@ -108,9 +129,14 @@ public final class ChangeSetReviews {
      */
     public ChangeSet reject(Caller caller, ChangeSetKey key, long expectedNumber, @Nullable String comment) {
         Publication.checkComment(comment);
-        return move(caller, ChangeSetAction.REJECT, key, expectedNumber, Kind.REJECTED, comment,
-                (set, now) -> set.with(Status.REJECTED, caller.name(), now)
-                        .withVerdicts(verdicts(set, new Verdict(caller.name(), false, comment, now))));
+        return ChangeSetUpdate.commit(store, caller, ChangeSetAction.REJECT, key, expectedNumber, (view, set) -> {
+            Instant now = clock.instant();
+            ChangeSet rejected = set.with(Status.REJECTED, caller.name(), now)
+                    .withVerdicts(verdicts(set, new Verdict(caller.name(), false, comment, now)));
+            return new ChangeSetUpdate(rejected, List.of(), unscheduled(set)).decided(view, Kind.REJECTED,
+                    caller.name(),
+                    comment);
+        });
     }
 
     /** Reopens a change set for editing and discards its verdicts. */
@@ -167,18 +193,6 @@ public final class ChangeSetReviews {
         if (set.status() != Status.OPEN) {
             throw new ChangeSetStateException(set.key(), set.status(), "open");
         }
-    }
-
-    @FunctionalInterface
-    private interface Move {
-        ChangeSet apply(ChangeSet set, Instant now);
-    }
-
-    private ChangeSet move(Caller caller, ChangeSetAction action, ChangeSetKey key, long expectedNumber, Kind kind,
-            @Nullable String comment, Move move) {
-        return ChangeSetUpdate.commit(store, caller, action, key, expectedNumber,
-                (view, set) -> new ChangeSetUpdate(move.apply(set, clock.instant()), List.of(), unscheduled(set))
-                        .decided(view, kind, caller.name(), comment));
     }
 
     /** Returns the verdicts with the given one replacing any earlier one by the same reviewer. */

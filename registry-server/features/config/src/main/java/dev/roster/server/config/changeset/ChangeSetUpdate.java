@@ -65,7 +65,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
 
     /** Returns the update that schedules a change set. */
     static ChangeSetUpdate scheduled(ChangeSet set, ChangeSet.Schedule schedule, String by, Instant now) {
-        return of(set.with(ChangeSet.Status.SCHEDULED, by, now).withSchedule(schedule),
+        return of(set.with(ChangeSet.Status.SCHEDULED, by, now).withSchedule(schedule).withGray(false),
                 new PutKey(ChangeSetKeys.due(schedule.at(), set.key()), ChangeSetRecord.writeNumber(set.key().id())));
     }
 

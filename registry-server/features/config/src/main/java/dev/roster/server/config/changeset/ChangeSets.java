@@ -73,6 +73,9 @@ public final class ChangeSets {
      */
     public static final int KEPT = 1000;
 
+    /** The size of a history from which it takes only decisions, so that comments do not push approvals out of it. */
+    public static final int MAX_CONVERSATION = DecisionHistory.KEPT / 2;
+
     /** High because concurrent creations all compete for the next id. */
     private static final int MAX_ATTEMPTS = 64;
 
@@ -205,10 +208,17 @@ public final class ChangeSets {
         return actions;
     }
 
+    /** Returns the items for which a later change has done what their draft would do. */
+    public List<ItemName> inEffect(ChangeSet set) {
+        ReadView view = store.view();
+        return set.drafts().stream().filter(draft -> Drafts.isInEffect(view, set, draft)).map(DraftEntry::item)
+                .toList();
+    }
+
     /** Returns what a pending change set waits for from the caller. */
     public Optional<ChangeSetTask> task(Caller caller, ChangeSetKey key) {
         ReadView view = store.view();
-        return ChangeSetUpdate.find(view, key).flatMap(set -> ChangeSetTask.of(view, caller, set));
+        return ChangeSetUpdate.find(view, key).flatMap(set -> ChangeSetTask.of(view, caller, set, rules));
     }
 
     /** The change set that has published a version, and who wrote it. */

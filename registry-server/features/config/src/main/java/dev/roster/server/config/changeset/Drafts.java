@@ -2,11 +2,14 @@ package dev.roster.server.config.changeset;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
 import dev.roster.server.config.changeset.ChangeSet.DraftEntry.Action;
 import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundException;
@@ -72,6 +75,43 @@ final class Drafts {
             throw new InvalidArgumentException("changeSet", set.key().id(),
                     "a change set of items; this one changes a secret");
         }
+    }
+
+    /** Requires what a gray release needs: one draft, with a new document for an existing item. */
+    static void requireStageable(ReadView view, ChangeSet set) {
+        if (set.drafts().size() != 1 || !set.drafts().stream().allMatch(
+                draft -> draft.action() == Action.PUBLISH && draft.baseVersion() > 0 && !isRepair(view, set, draft))) {
+            throw new ChangeSetException.ChangeSetStateException(set.key(),
+                    "cannot be a gray release: that needs exactly one draft, with a new document for an existing item");
+        }
+    }
+
+    /** Returns whether an item is no longer as the author of its draft has seen it. */
+    static boolean isOutdated(ReadView view, ChangeSet set, DraftEntry entry) {
+        long current = new ConfigView(view).findLast(new ItemKey(set.key().namespace(), entry.item()))
+                .filter(last -> last.action() != ReleaseEntry.Action.DELETED).map(ReleaseEntry::version).orElse(0L);
+        return current != (entry.action() == Action.UNDELETE ? 0 : entry.baseVersion());
+    }
+
+    /** Returns whether a later change has done what a draft would do. Secrets are compared as they are stored. */
+    static boolean isInEffect(ReadView view, ChangeSet set, DraftEntry entry) {
+        if (!isOutdated(view, set, entry)) {
+            return false;
+        }
+        ConfigView config = new ConfigView(view);
+        ItemKey item = new ItemKey(set.key().namespace(), entry.item());
+        Release current = config.findRelease(item).orElse(null);
+        if (current == null) {
+            return entry.action() == Action.DELETE;
+        }
+        return switch (entry.action()) {
+            case PUBLISH -> current.entry().format() == entry.format()
+                    && current.content().equals(read(view, set, entry.item()).content());
+            case ROLL_BACK, UNDELETE -> config
+                    .findVersion(item, Objects.requireNonNullElse(entry.toVersion(), entry.baseVersion() - 1))
+                    .filter(wanted -> wanted.content().equals(current.content())).isPresent();
+            case DELETE -> false;
+        };
     }
 
     /** Returns the stored draft of an item if it has secrets, else null. */

@@ -15,6 +15,7 @@ import dev.roster.server.config.changeset.ChangeSet.Verdict;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.reference.SecretChange;
 import dev.roster.server.config.reference.SecretName;
+import dev.roster.server.migration.Migrations;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
@@ -65,14 +66,27 @@ class ChangeSetRecordTest {
 
     @Test
     void keepsTheBytesOfVersion2() {
-        ChangeSet set = new ChangeSet(KEY, 1, new About("title", null, new SecretChange(SecretName.of(NamespaceName.DEFAULT, "a/db"),
-                SecretChange.Action.SET, 3, List.of("key"), List.of("b"))), Status.IN_REVIEW, "ann", NOON, "ann", NOON, List.of(),
+        ChangeSet set = new ChangeSet(KEY, 1,
+                new About("title", null, new SecretChange(SecretName.of(NamespaceName.DEFAULT, "a/db"),
+                        SecretChange.Action.SET, 3, List.of("key"), List.of("b"))),
+                Status.IN_REVIEW, "ann", NOON, "ann", NOON, List.of(),
                 List.of(), null, null, List.of());
         String golden = "0202057469746c650004612f6462035345540601036b65790101016209494e5f52455649455703616e6e80bbef970d00"
- + "03616e6e80bbef970d000000000000";
+                + "03616e6e80bbef970d000000000000";
 
         assertThat(HexFormat.of().formatHex(ChangeSetRecord.write(set).toBytes())).isEqualTo(golden);
         assertThat(ChangeSetRecord.read(stored(HexFormat.of().parseHex(golden)))).isEqualTo(set);
+    }
+
+    @Test
+    void keepsTheBytesOfVersion3WhichWaitForTheEndOfAnUpgrade() {
+        ChangeSet gray = SET.withGray(true);
+        String golden = "03" + GOLDEN.substring(2);
+
+        assertThat(HexFormat.of().formatHex(ChangeSetRecord.write(gray).toBytes())).isEqualTo(golden);
+        assertThat(ChangeSetRecord.read(stored(HexFormat.of().parseHex(golden)))).isEqualTo(gray);
+        assertThat(Migrations.hasNewFormat(ChangeSetKeys.set(KEY), ChangeSetRecord.write(gray))).isTrue();
+        assertThat(Migrations.hasNewFormat(ChangeSetKeys.set(KEY), ChangeSetRecord.write(SET))).isFalse();
     }
 
     @Test
