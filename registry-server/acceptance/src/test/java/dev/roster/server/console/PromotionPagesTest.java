@@ -43,8 +43,8 @@ class PromotionPagesTest extends ChangesTest {
 
         assertThat(browser.location()).endsWith("/ns/" + target + "/changes/1");
         assertThat(shown("h1")).isEqualTo("Copy orders from " + namespace + " #1");
-        assertThat(audited("config.promote", target)).contains("promoted from " + namespace + ": pool");
-        assertThat(audited("config.promote", namespace)).contains("\"from\":\"" + namespace + "\"");
+        assertThat(audited("config.create-change-set", target)).contains("promoted from " + namespace + ": pool");
+        assertThat(audited("config.create-change-set", namespace)).contains("\"from\":\"" + namespace + "\"");
     }
 
     @Test

@@ -88,7 +88,8 @@ public final class SecretChanges {
     /** Makes a change, or requests its review. */
     public SecretChanged change(Caller caller, NamespaceName namespace, SecretChangeRequest request) {
         Action action = request.action() == null ? Action.SET : Action.valueOf(request.action().name());
-        List<String> parts = List.of(Objects.requireNonNullElse(request.path(), "").split("#", action == Action.DELETE ? 2 : 1));
+        List<String> parts = List
+                .of(Objects.requireNonNullElse(request.path(), "").split("#", action == Action.DELETE ? 2 : 1));
         SecretName name = SecretName.of(namespace, parts.getFirst());
         caller.require(Role.EDITOR, name.owner().place());
         if (request.sharedWith() != null) {
@@ -104,7 +105,8 @@ public final class SecretChanges {
         return retrying(name, view -> {
             SecretChange change = new SecretChange(name, action,
                     Objects.requireNonNullElse(request.expectedNumber(), OwnSecret.of(view, name).number()),
-                    action == Action.DELETE ? parts.subList(1, parts.size()) : List.copyOf(values.keySet()), request.sharedWith());
+                    action == Action.DELETE ? parts.subList(1, parts.size()) : List.copyOf(values.keySet()),
+                    request.sharedWith());
             SecretVault.Sealed sealed = change.seal(view, vault, values);
             Decision decision = change.decide(view, vault, sealed.content(), caller.name(), clock.instant());
             List<String> known = OwnSecret.of(view, name).fields();
@@ -112,14 +114,17 @@ public final class SecretChanges {
             boolean reviewed = NamespaceRules.read(view, namespace).reviewRequired();
             if (reviewed && emergency == null) {
                 return propose(view, caller, change, sealed, request.comment())
-                        .map(set -> new SecretChanged(name.path(), change.baseNumber(), added, List.of(), set.key().id()));
+                        .map(set -> new SecretChanged(name.path(), change.baseNumber(), added, List.of(),
+                                set.key().id()));
             }
             Optional.ofNullable(request.comment()).ifPresent(comment -> AuditContext.note("comment", "", comment));
             return commit(releases, view, change, decision, reviewed ? emergency : null,
                     new Txn(List.of(), List.of(), List.of()))
-                            ? Optional.of(new SecretChanged(name.path(), decision.next().number(), added, decision.rotated().stream()
-                                    .filter(item -> caller.may(Role.READER, item.place()))
-                                    .map(item -> item.name().value()).toList(), null))
+                            ? Optional.of(new SecretChanged(name.path(), decision.next().number(), added,
+                                    decision.rotated().stream()
+                                            .filter(item -> caller.may(Role.READER, item.place()))
+                                            .map(item -> item.name().value()).toList(),
+                                    null))
                             : Optional.empty();
         });
     }
@@ -130,11 +135,12 @@ public final class SecretChanges {
         ChangeSet set = sets.empty(view, caller, change.name().namespace(),
                 new About(title.substring(0, Math.min(title.length(), About.MAX_TITLE)), comment, change),
                 Status.IN_REVIEW);
-        AuditContext.rename("config.create-change-set");
-        AuditContext.note("change set " + set.key(), "none", title);
+        ChangeSets.auditCreation(set);
         ChangeSetUpdate draft = new ChangeSetUpdate(set, sealed.compares(), List.of(new PutKey(
-                ChangeSetKeys.draft(set.key(), change.name().owner().name()), ChangeSetRecord.writeText(sealed.content()))));
-        return Optional.of(set).filter(_ -> Outcome.await(store.commit(sets.creation(view, set, List.of(draft)))).succeeded());
+                ChangeSetKeys.draft(set.key(), change.name().owner().name()),
+                ChangeSetRecord.writeText(sealed.content()))));
+        return Optional.of(set)
+                .filter(_ -> Outcome.await(store.commit(sets.creation(view, set, List.of(draft)))).succeeded());
     }
 
     /**
@@ -157,7 +163,8 @@ public final class SecretChanges {
             emergency.note(namespace);
         }
         return releases.propose(Stream.of(decision.compares(), further.compares(),
-                List.of(NamespaceRules.unchanged(view, namespace))).flatMap(List::stream).toList(), operations).succeeded();
+                List.of(NamespaceRules.unchanged(view, namespace))).flatMap(List::stream).toList(), operations)
+                .succeeded();
     }
 
     /**
@@ -180,15 +187,18 @@ public final class SecretChanges {
             String value = inline.value(vault);
             if (secret.fields().contains(field)) {
                 // An earlier move may have set it. A field in use is not compared, or its value could be guessed.
-                if (SecretChange.usersOf(view, name, field).isEmpty() && secret.lastValue(vault, field).equals(Optional.of(value))) {
+                if (SecretChange.usersOf(view, name, field).isEmpty()
+                        && secret.lastValue(vault, field).equals(Optional.of(value))) {
                     return Optional.of(true);
                 }
                 throw new InvalidArgumentException("reference", inline.reference(),
-                        "a field that is not set yet. " + inline.reference() + " is in use or has another value; choose another name, or write that reference into the item");
+                        "a field that is not set yet. " + inline.reference()
+                                + " is in use or has another value; choose another name, or write that reference into the item");
             }
             SecretChange change = new SecretChange(name, Action.SET, secret.number(), List.of(field), null);
             String sealed = change.seal(view, vault, Map.of(field, value)).content();
-            AuditContext.Act act = new AuditContext.Act(caller, "secret.set", Map.of("namespace", namespace.value()), null);
+            AuditContext.Act act = new AuditContext.Act(caller, "secret.set", Map.of("namespace", namespace.value()),
+                    null);
             return Optional.of(true).filter(_ -> AuditContext.during(act, () -> commit(releases, view, change,
                     change.decide(view, vault, sealed, caller.name(), clock.instant()), null,
                     new Txn(List.of(), List.of(), List.of()))));
@@ -196,8 +206,10 @@ public final class SecretChanges {
         String reference = inline.reference().toString();
         return NamespaceRules.read(present, namespace).reviewRequired()
                 ? new SecretMoved(reference, null, sets.create(caller, namespace,
-                        new About("Move a secret of " + item.name() + " to the store", null), List.of(edit), true).key().id())
-                : new SecretMoved(reference, releases.apply(caller, List.of(edit)).getFirst().release().entry().version(), null);
+                        new About("Move a secret of " + item.name() + " to the store", null), List.of(edit), true).key()
+                        .id())
+                : new SecretMoved(reference,
+                        releases.apply(caller, List.of(edit)).getFirst().release().entry().version(), null);
     }
 
     private <T> T retrying(SecretName name, Function<ReadView, Optional<T>> attempt) {

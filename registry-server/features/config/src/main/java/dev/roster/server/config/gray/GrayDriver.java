@@ -58,6 +58,7 @@ public final class GrayDriver {
 
     private static final int MAX_DETAIL_CHARACTERS = 500;
     private static final String ADDRESS = "(gray release)";
+    private static final Caller SELF = new Caller(GrayEvent.AUTOMATIC, Role.EDITOR, Caller.Means.NONE, ADDRESS, null);
     private static final Logger log = LoggerFactory.getLogger(GrayDriver.class);
 
     private final GrayReleases releases;
@@ -255,7 +256,7 @@ public final class GrayDriver {
         var act = new AuditContext.Act(new Caller(release.startedBy(), Role.EDITOR, Caller.Means.NONE, ADDRESS, null),
                 "config.gray-release-" + kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 Map.of("namespace", release.item().namespace().value(), "item", release.item().name().value(),
-                        "version", Long.toString(release.version())),
+                        "version", Long.toString(release.version()), "startedBy", release.startedBy()),
                 null);
         var _ = AuditContext.asStep(act.caller(),
                 kind == Kind.ROLLED_BACK ? WritePriority.INCIDENT : WritePriority.ORDINARY,
@@ -265,7 +266,7 @@ public final class GrayDriver {
         if (counter != null) {
             counter.increment();
         }
-        audit.record(act.caller(), act.action(), act.target(), "done");
+        audit.record(SELF, act.action(), act.target(), "done");
         if (kind == Kind.ROLLED_BACK) {
             log.warn("Gray release {} of {} is rolled back: {}", release.version(), release.item(),
                     details.get(release.item()));

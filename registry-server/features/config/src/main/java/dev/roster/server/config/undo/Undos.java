@@ -25,6 +25,7 @@ import dev.roster.server.config.reference.SecretChange;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.ApplicationItems;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Outcome;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -211,6 +213,7 @@ public final class Undos {
             throw conflicting(plan.conflicts);
         }
         if (plan.changes.isEmpty()) {
+            auditNothing();
             return new Undone(view.revision().value(), false, null, List.of(), plan.conflicts, plan.kept);
         }
         if (emergency == null && NamespaceRules.read(view, namespace).reviewRequired()) {
@@ -238,12 +241,19 @@ public final class Undos {
         }
         var _ = changeSets.preview(view, caller, namespace, plan.changes);
         List<Release> approved = releases.previewApproved(caller, view, plan.changes);
-        Long id = preview
-                ? null
-                : (Long) changeSets.findRequested(caller, namespace, about.title(), plan.changes)
-                        .orElseGet(() -> changeSets.create(caller, namespace, about, plan.changes, true)).key().id();
+        Long id = null;
+        if (!preview) {
+            Optional<ChangeSet> requested = changeSets.findRequested(caller, namespace, about.title(), plan.changes);
+            requested.ifPresent(_ -> auditNothing());
+            id = requested.orElseGet(() -> changeSets.create(caller, namespace, about, plan.changes, true)).key().id();
+        }
         return new Undone((preview ? view : store.view()).revision().value(), true, id,
                 differences(view, approved, false), plan.conflicts, plan.kept);
+    }
+
+    /** A request that changes nothing must not be recorded as an undo. */
+    private static void auditNothing() {
+        AuditContext.preview("config.preview-undo");
     }
 
     private static List<ItemDifference> differences(ReadView before, List<Release> versions, boolean immediate) {
