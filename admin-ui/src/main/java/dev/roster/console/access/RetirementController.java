@@ -9,7 +9,6 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
-import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Controller;
@@ -30,7 +29,7 @@ class RetirementController {
     @GetMapping("/retire")
     String page(@PathVariable String ns, @PathVariable String application,
             @RequestParam(defaultValue = "false") boolean all,
-            Rights rights, Api api, Model model, HttpServletResponse response) {
+            Rights rights, Api api, Model model) {
         rights.require(Permission.ADMINISTER, ns);
         List<RetiredApplication> retired = retired(api).filter(one -> one.name().equals(application)).toList();
         model.addAttribute("name", application).addAttribute("all", all).addAttribute("retired", retired);
@@ -41,7 +40,6 @@ class RetirementController {
             if (!e.is("holder-not-found")) {
                 throw e;
             }
-            response.setStatus(retired.isEmpty() ? 404 : 200);
         }
         return "console/access/application-retire";
     }

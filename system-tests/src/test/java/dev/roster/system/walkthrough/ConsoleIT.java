@@ -162,7 +162,7 @@ class ConsoleIT {
             grantEditor(console, "olive", "OWNER", "orders");
             grantEditor(console, "olive", "ON_CALL", "");
             assertThat(console.page().locator("table")).containsText("as an owner of orders");
-            assertThat(console.page().locator("table")).containsText("on call for the whole environment");
+            assertThat(console.page().locator("table")).containsText("On call for the whole environment");
             console.screenshot("owner-on-call");
         }
         assertThat(roster.client().grants().grants("shop", PageRequest.first()).items()).singleElement()

@@ -89,7 +89,7 @@ class ApplicationAccessPagesTest extends AdministrationTest {
         browser.signIn("eve").open(PAGE + "/orders");
 
         assertThat(browser.page().select(".grant").eachText()).containsExactly("Editor as an owner of orders",
-                "Editor on call for orders");
+                "On call for orders");
         assertThat(browser.page().select(".access pre").text()).contains("name: orders\n");
         assertThat(browser.page().select(".access form")).isEmpty();
         browser.open(PAGE + "/stock");
