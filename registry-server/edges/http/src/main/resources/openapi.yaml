@@ -11886,7 +11886,7 @@ components:
       required: [namespace, kind, number, title, author, since]
       properties:
         namespace: {type: string}
-        kind: {type: string, description: '`correct` your rejected change set, `publish` an approved one, `review` one, `reply` to a comment, or review an `emergency`; `start` an approved gray release, `update` an outdated draft, `fix` an invalid one, `wait` for a gray release, or `abandon` a change set that is already in effect'}
+        kind: {type: string, description: '`correct` your rejected change set, `publish` an approved one, `review` one, `reply` to a comment, or review an `emergency` publication or the `stop` of a rollout; `start` an approved gray release, `update` an outdated draft, `fix` an invalid one, `wait` for a gray release, or `abandon` a change set that is already in effect'}
         number: {type: integer, format: int64, description: 'The id of the change set, or the version of the emergency'}
         title: {type: string, description: 'The title of the change set, or the item of the emergency'}
         author: {type: string}
@@ -11979,6 +11979,9 @@ components:
         rotated: {type: array, items: {type: string}, description: 'The references of the item that got a new value from their store; only the last rotation of each is known'}
         decision: {$ref: '#/components/schemas/HistoryEntry'}
         restarts: {type: integer, format: int32, description: 'How many routine restarts of instances it stands for; its change is the last start'}
+        undoes: {type: integer, format: int64, description: 'The version, among the 10 before, whose change this version takes back'}
+        undone: {type: boolean, description: 'True if what this version has changed is as it was before; else absent'}
+        withoutReview: {type: boolean, description: 'True if this version was published in an emergency; else absent'}
     VersionEffect:
       type: object
       description: 'What a version has changed in its item'
@@ -12333,6 +12336,7 @@ components:
         reviewedBy: {type: string, description: Who has looked at it afterwards; not there while it waits for that}
         reviewedAt: {type: string, format: date-time}
         comment: {type: string, description: The review comment}
+        stopped: {type: boolean, description: 'True if the user did not publish the version, but stopped its canary or gray release; else absent'}
         actions: {type: array, items: {type: string}, description: '`review` if the caller may review it; only in the list of those that wait'}
     EmergencyPublicationPage:
       type: object
@@ -12398,6 +12402,7 @@ components:
         clients: {type: integer, format: int32}
         reason: {type: string}
         missing: {type: string, description: 'The property that the change removes, and that new instances cannot start without'}
+        secrets: {type: boolean, description: 'True if the reason is that their token may not read secrets; else absent'}
     GitOverride:
       type: object
       required: [item, flag, by, at]
@@ -14080,6 +14085,7 @@ components:
         everywhere: {type: array, items: {$ref: '#/components/schemas/Permission'}, description: Held on everything}
         somewhere: {type: array, items: {$ref: '#/components/schemas/Permission'}, description: 'Held on anything, or by a pattern in future namespaces'}
         granted: {type: array, items: {$ref: '#/components/schemas/NamespacePermissions'}, description: What else is held}
+        limited: {type: boolean, description: "True if the caller's user has permissions that this token lacks; else absent"}
     NamespacePermissions:
       type: object
       required: [namespaces, held]

@@ -78,7 +78,7 @@
  * @typedef {object} Effect
  * @property {number} line
  * @property {string} property
- * @property {'rejected' | 'live' | 'restart' | 'overridden' | 'unused' | 'unknown'} kind
+ * @property {'live' | 'restart' | 'overridden' | 'unused' | 'unknown'} kind
  * @property {string} label two or three words to show beside the line, such as "Needs restart"
  * @property {string} detail sentences for a tooltip: what the instances reported, and what overrides the property
  */

@@ -10,7 +10,7 @@ import { element } from './editor-texts.js';
 /** @import { Assistance, Effect, Fix, Range } from './editor-contract.js' */
 
 /** The kinds differ in shape, not only in colour. */
-const SIGNS = { rejected: '✕', live: '●', restart: '↻', overridden: '⊘', unused: '○', unknown: '?' };
+const SIGNS = { live: '●', restart: '↻', overridden: '⊘', unused: '○', unknown: '?' };
 
 class EffectMarker extends GutterMarker {
   /** @param {Effect} effect */

@@ -1,7 +1,11 @@
 package dev.roster.console.activity;
 
 import dev.roster.api.overview.ActivityEntry;
+import dev.roster.api.overview.RecentChange;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,14 @@ public record ActivityRow(ActivityEntry entry, String link, Line what, List<Line
 
     /** A sentence that begins with a name. */
     public record Line(String name, String text) {}
+
+    /** Returns who published its version and who wrote it; nobody for other entries. */
+    public List<String> people() {
+        return Optional.ofNullable(entry.change()).map(RecentChange::version).stream()
+                .flatMap(version -> Stream.concat(Stream.of(version.publishedBy()),
+                        Objects.requireNonNullElse(version.writtenBy(), List.<String>of()).stream()))
+                .distinct().toList();
+    }
 
     /** Returns the sentence that says most about the change. */
     public Line gist() {

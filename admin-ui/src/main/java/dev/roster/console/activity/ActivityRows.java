@@ -146,7 +146,9 @@ public class ActivityRows {
                 && rights.mayUndo(ns, together.toArray(String[]::new))) {
             undo = undo.with("changeSet", set.id());
         }
-        return detailed(entry, link, text("lately.version." + version.action(), version.version()),
+        String what = text("lately.version." + version.action(), version.version());
+        Long undoes = entry.undoes();
+        return detailed(entry, link, undoes == null ? what : text("activity.undoes", what, undoes),
                 set == null ? version.comment() : set.title(), by(version),
                 effect != null && rights.mayUndo(ns, entry.name()) ? undo.toString() : null);
     }

@@ -35,6 +35,7 @@ final class Assistance {
     private final List<Mark> marks = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
     private boolean allChanges = true;
+    private boolean rejected;
 
     private enum Severity {
         ERROR, WARNING, INFO
@@ -70,6 +71,7 @@ final class Assistance {
         Assistance assistance = new Assistance(form, texts);
         check.findings().forEach(finding -> assistance.add(finding, check.publishable()));
         check.hints().forEach(assistance::add);
+        assistance.rejected = !Objects.requireNonNullElse(check.rejections(), List.of()).isEmpty();
         ConfigComparison comparison = check.comparison();
         if (comparison != null) {
             Forecast forecast = new Forecast(clients, check, texts::message);
@@ -102,7 +104,7 @@ final class Assistance {
     private void add(ConfigDifference difference, Forecast forecast) {
         PropertyOrigin to = difference.to();
         changes.add(new Change(difference.name(), to == null ? 0 : to.line(), value(difference.from()), value(to),
-                forecast.of(difference)));
+                forecast.ifAccepted(difference)));
     }
 
     private static @Nullable String value(@Nullable PropertyOrigin origin) {
@@ -129,6 +131,11 @@ final class Assistance {
         return allChanges;
     }
 
+    /** Clients reject a version as a whole, so no property has an effect of its own then. */
+    public boolean rejected() {
+        return rejected;
+    }
+
     public String json() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         ArrayNode findings = json.putArray("findings");
@@ -136,8 +143,9 @@ final class Assistance {
                 .thenComparingInt(mark -> mark.range.line()).thenComparingInt(mark -> mark.range.column()))
                 .limit(MAX_FINDINGS).forEach(mark -> write(mark, findings.addObject()));
         Map<Integer, Change> byLine = new TreeMap<>();
-        changes.stream().filter(change -> change.line > 0).forEach(change -> byLine.merge(change.line, change,
-                (one, other) -> other.effect.kind().compareTo(one.effect.kind()) < 0 ? other : one));
+        changes.stream().filter(change -> change.line > 0 && !rejected)
+                .forEach(change -> byLine.merge(change.line, change,
+                        (one, other) -> other.effect.kind().compareTo(one.effect.kind()) < 0 ? other : one));
         ArrayNode effects = json.putArray("effects");
         byLine.values().forEach(change -> effects.addObject().put("line", change.line).put("property", change.name)
                 .put("kind", lowerCase(change.effect.kind())).put("label", change.effect.label())

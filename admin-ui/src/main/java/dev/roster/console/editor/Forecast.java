@@ -1,6 +1,5 @@
 package dev.roster.console.editor;
 
-import dev.roster.api.config.ClientRejection;
 import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.ConfigDifference;
 import dev.roster.api.config.ConfigOverride;
@@ -43,7 +42,7 @@ final class Forecast {
 
     /** The most urgent comes first. */
     enum Kind {
-        REJECTED, RESTART, OVERRIDDEN, UNKNOWN, LIVE, UNUSED
+        RESTART, OVERRIDDEN, UNKNOWN, LIVE, UNUSED
     }
 
     /** @param detail the evidence, in sentences */
@@ -51,7 +50,6 @@ final class Forecast {
         /** Returns the class of its mark. Only what all clients have reported is green. */
         public String style() {
             return switch (kind) {
-                case REJECTED -> "down";
                 case RESTART, OVERRIDDEN -> "warning";
                 case UNKNOWN, UNUSED -> "starting";
                 case LIVE -> "up";
@@ -80,14 +78,6 @@ final class Forecast {
 
     private static String identity(String name) {
         return Positions.relaxed(SUFFIX.matcher(name).replaceFirst(""));
-    }
-
-    /** A client rejects a version as a whole, so none of its changes applies there. */
-    Effect of(ConfigDifference difference) {
-        List<ClientRejection> rejections = check.rejections();
-        return rejections == null || rejections.isEmpty()
-                ? ifAccepted(difference)
-                : new Effect(Kind.REJECTED, phrases.message("effect.REJECTED"), phrases.message("effect.REJECTED.all"));
     }
 
     Effect ifAccepted(ConfigDifference difference) {

@@ -27,6 +27,9 @@ public final class ServerTexts {
     private static final Pattern DURATION = Pattern.compile(ISO);
     private static final Pattern RANGE = Pattern.compile("(\\d[\\d,]*|" + ISO + ") to (\\d[\\d,]*|" + ISO + ")");
     private static final Pattern LENGTH = Pattern.compile("at most (\\d{1,9}) characters");
+    private static final Pattern MISSING_ROLE = Pattern
+            .compile("role (?<role>reader|application|editor|admin) is needed"
+                    + "(?:(?: on (?<kind>services|items|keys|kv)(?:/(?<name>.+))?)? in namespace (?<namespace>[\\w-]+)| everywhere)?,");
     /** Any other first word may be a name, whose case matters. */
     private static final Pattern FIRST_WORD = Pattern
             .compile(
@@ -102,6 +105,9 @@ public final class ServerTexts {
         if (key == null) {
             return invalid(flaw.text());
         }
+        if (key.equals(Flaw.REFUSAL + "forbidden")) {
+            return denial(flaw.text());
+        }
         return key.startsWith(Flaw.REFUSAL)
                 ? new Remark(refusal(key), plain(flaw.text()))
                 : new Remark(message(key, flaw.text()), "");
@@ -115,8 +121,36 @@ public final class ServerTexts {
         String detail = problem.code().equals("invalid-document")
                 ? sentences(problem.detail())
                 : plain(problem.detail());
+        if (problem.code().equals("forbidden")) {
+            return denial(problem.detail());
+        }
         return new Remark(isFullQuota(problem) ? message("problem.quota.text") : refusal(Flaw.REFUSAL + problem.code()),
                 repeats ? "" : detail);
+    }
+
+    /** Names the role or right that is missing. Rarer denials keep the words of the server. */
+    private Remark denial(String detail) {
+        Matcher role = MISSING_ROLE.matcher(detail);
+        if (!role.lookingAt()) {
+            return new Remark(message(detail.startsWith("the right to read the secrets")
+                    ? "denial.secrets"
+                    : "refusal.forbidden"), plain(detail));
+        }
+        String needed = message("role." + role.group("role").toUpperCase(Locale.ROOT));
+        String namespace = role.group("namespace");
+        if (namespace == null) {
+            return new Remark(message("denial.role", needed), "");
+        }
+        if (role.group("kind") == null) {
+            return new Remark(message("denial.environment", needed, namespace), "");
+        }
+        String kind = role.group("kind").toUpperCase(Locale.ROOT);
+        String name = Objects.requireNonNullElse(role.group("name"), "");
+        String scope = name.isEmpty() ? message("grant.all." + kind) : message("grant.one." + kind) + " " + name;
+        boolean shared = kind.equals("ITEMS") && name.matches("application(-.*)?");
+        return new Remark(message("denial.grant", needed, namespace, scope) + (shared
+                ? " " + message("denial.shared", name, name.substring("application".length()))
+                : ""), "");
     }
 
     /** Returns whether a conflict is a full quota, which reloading the page does not fix. */

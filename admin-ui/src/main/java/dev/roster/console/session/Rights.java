@@ -21,7 +21,7 @@ public record Rights(Permissions permissions) {
 
     /** Of a visitor who has not signed in, and of a user of whom the server has not reported yet. */
     public static final Rights NONE = new Rights(
-            new Permissions(new Identity("", Role.NONE, null, List.of()), List.of(), List.of(), List.of()));
+            new Permissions(new Identity("", Role.NONE, null, List.of()), List.of(), List.of(), List.of(), null));
 
     /** The user's role and grants, to show them. */
     public Identity identity() {

@@ -276,7 +276,7 @@ public final class FakeRoster implements Gateway {
                 .toList();
         return new Permissions(caller,
                 Stream.ofNullable(caller.everywhere()).flatMap(role -> given(new Grant(role))).toList(),
-                given(new Grant(caller.role())).toList(), granted);
+                given(new Grant(caller.role())).toList(), granted, null);
     }
 
     private static Stream<Permission> given(Grant grant) {

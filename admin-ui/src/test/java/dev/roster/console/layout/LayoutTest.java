@@ -164,7 +164,7 @@ class LayoutTest extends PageTest {
         assertThat(browser.click("Administration").select("main a").eachText()).containsExactlyInAnyOrder(
                 "Environments",
                 "Tokens", "API explorer");
-        assertThat(browser.page().select(".me-role").text()).isEqualTo("In environments");
+        assertThat(browser.page().select(".me-role").text()).isEqualTo("Access per environment");
 
         browser.open("/console/ns/tools");
         assertThat(browser.page().select("nav a").eachText()).contains("Configuration").doesNotContain("Services");

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param reviewedAt when, null while it waits
  * @param comment the reviewer's comment, null if none
  * @param actions {@code review} if the caller may review it; only in the list of those that wait
+ * @param stopped true if the user did not publish the version, but stopped its canary or gray release
  */
 public record EmergencyPublication(String namespace, String name, long version, String reason, String publishedBy,
         Instant publishedAt, @Nullable Long changeSet, @Nullable String reviewedBy, @Nullable Instant reviewedAt,
-        @Nullable String comment, @Nullable List<String> actions) {}
+        @Nullable String comment, @Nullable List<String> actions, @Nullable Boolean stopped) {}

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace where it is
  * @param kind what the caller is to do: {@code correct} their rejected change set, {@code publish} an approved one,
- *     {@code review} one, {@code reply} to a comment, or review an {@code emergency}; {@code start} an approved gray
+ *     {@code review} one, {@code reply} to a comment, or review an {@code emergency} publication or the
+ *     {@code stop} of a rollout; {@code start} an approved gray
  *     release, {@code update} an outdated draft, {@code fix} an invalid one, {@code wait} for a gray release, or
  *     {@code abandon} a change set that is already in effect
  * @param number the id of the change set, or the version of the emergency

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the caller may do, with roles, groups, patterns, owners, on-call duties and the token's limit already resolved.
@@ -12,9 +13,10 @@ import java.util.Optional;
  * @param everywhere held on everything, in all namespaces
  * @param somewhere held on anything, or by a pattern in namespaces that do not exist yet
  * @param granted what else is held, by namespace
+ * @param limited true if the caller's user has permissions that this token lacks; else null
  */
 public record Permissions(Identity identity, List<Permission> everywhere, List<Permission> somewhere,
-        List<NamespacePermissions> granted) {
+        List<NamespacePermissions> granted, @Nullable Boolean limited) {
 
     /**
      * What is held in each of some namespaces.

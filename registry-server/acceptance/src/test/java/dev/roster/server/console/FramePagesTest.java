@@ -92,7 +92,7 @@ class FramePagesTest extends ConsoleTest {
         String items = "/console/ns/" + namespace + "/configs";
         browser.signIn(name);
         call("PUT", "/grants/user:" + name, "{\"grants\":[{\"role\":\"reader\"}]}");
-        assertThat(browser.open(items).text()).contains("sign in again");
+        assertThat(browser.open(items).text()).contains("Sign in again");
 
         Browser again = newBrowser().signIn(name);
         again.open(items);

@@ -68,11 +68,23 @@ class ImpactPagesTest extends EditingTest {
         edit(BAD);
         press("as-table");
         press("review");
-        assertThat(text("#verdict, #effect")).contains("Will be rejected").doesNotContain("Applies at once",
-                "can be published");
+        assertThat(text("#verdict, #effect")).contains("will reject it").doesNotContain("Applies at once",
+                "Will be rejected", "can be published");
 
         assertNeedsConfirmation("#go-PUBLISH", Map.of());
         assertThat(current().content()).isEqualTo(BAD);
+    }
+
+    @Test
+    void aClientWithOneUnusedPropertyIsNotCalledUnused() {
+        call("PUT", "/config-reports/one", """
+                {"application":"orders","items":[{"name":"orders","fetchedVersion":1,"appliedVersion":1,"properties":[
+                 {"name":"a","state":"not_used","version":1},{"name":"b","state":"in_effect","version":1}]}]}""");
+
+        open("/configs/orders");
+
+        assertThat(text("#clients .status")).isEqualTo("Has an unused property");
+        assertThat(text("#properties .status")).contains("Not used");
     }
 
     @Test
@@ -92,6 +104,10 @@ class ImpactPagesTest extends EditingTest {
 
         edit(secret);
         assertThat(text("#rejections")).contains("may not read the secrets").doesNotContain("hunter2");
+        assertThat(browser.page().select("#rejections [lang=en]")).isEmpty();
+        assertThat(browser.page().select("#rejections a").attr("href")).endsWith("/applications/orders");
+        assertThat(text("main")).containsOnlyOnce("Will be rejected").containsSubsequence("Will be rejected", "Checks");
+        assertThat(text("#assistance")).doesNotContain("rejected");
         upload(secret);
         assertThat(text("#rejections")).contains("may not read the secrets");
     }

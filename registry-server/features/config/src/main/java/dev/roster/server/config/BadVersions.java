@@ -39,7 +39,7 @@ public final class BadVersions {
 
     /** Returns the operations that mark a version; none if it has a mark. */
     public static List<Operation> mark(ReadView view, ItemKey item, long version, Reason reason) {
-        if (view.find(key(item, version)).isPresent()) {
+        if (isMarked(view, item, version)) {
             return List.of();
         }
         return Stream.<Operation>concat(
@@ -47,6 +47,11 @@ public final class BadVersions {
                 view.read(KeyRange.prefix(prefix(item)), Integer.MAX_VALUE).keys().reversed().stream().skip(KEPT - 1)
                         .map(old -> new Operation.DeleteKeys(old.key())))
                 .toList();
+    }
+
+    /** Returns whether a version has a mark. */
+    public static boolean isMarked(ReadView view, ItemKey item, long version) {
+        return view.find(key(item, version)).isPresent();
     }
 
     /** Returns a warning, in English, if a new version brings back what a bad one had changed. */

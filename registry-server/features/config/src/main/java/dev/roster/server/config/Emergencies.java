@@ -1,5 +1,6 @@
 package dev.roster.server.config;
 
+import dev.roster.routing.RoutingRules;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.NothingToReviewException;
@@ -134,6 +135,18 @@ public final class Emergencies {
                             ? Optional.of(after)
                             : Optional.empty();
         }).orElseThrow(() -> ConfigException.contended(item));
+    }
+
+    /** Returns whether what skipped review was the stop of a canary or gray release, which published nothing. */
+    public boolean isStop(Unreviewed one) {
+        return new ConfigView(store.view()).findVersion(one.item(), one.version())
+                .filter(release -> isStop(one, release.entry())).isPresent();
+    }
+
+    /** Does the same, given the version. A publication has the time of its version, and a changed secret has no rollout. */
+    public static boolean isStop(Unreviewed one, ReleaseEntry version) {
+        return !version.publishedAt().equals(one.at()) && (version.action() == ReleaseEntry.Action.STAGED
+                || RoutingRules.serviceOf(one.item().name().value()).isPresent());
     }
 
     /** Returns whether {@link #review} would accept the caller. */

@@ -47,11 +47,13 @@ public final class Grants {
     private static final int READ_AT_ONCE = 500;
 
     private final Store store;
+    private final RightsResolver resolver;
     private final InstantSource clock;
 
     public Grants(Store store, InstantSource clock) {
         this.store = store;
         this.clock = clock;
+        this.resolver = new RightsResolver(store);
     }
 
     /**
@@ -74,6 +76,16 @@ public final class Grants {
             return new Granted(stored.holder(), stored.namespace(), stored.grants(), stored.by(), stored.at(),
                     stored.revision());
         }
+    }
+
+    /** Returns whether the caller is the token of a local user who may do more than it, such as after a promotion. */
+    public boolean isLimited(Caller caller) {
+        ReadView view = store.view();
+        return caller.token() != null && UserName.isValid(caller.name())
+                && StoredUser.find(view, new UserName(caller.name())).map(user -> resolver.of(view, user.user()))
+                        .filter(held -> !caller.rights().include(held.rights())
+                                || !caller.secrets().includes(held.secrets()))
+                        .isPresent();
     }
 
     /** Returns the names that the caller's own grants concern now. */

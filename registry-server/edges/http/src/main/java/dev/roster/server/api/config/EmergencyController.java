@@ -44,7 +44,8 @@ final class EmergencyController {
         Waiting waiting = emergencies.waiting(caller, where);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(waiting.revision())).body(new Page<>(
                 waiting.revision(), waiting.versions().stream().map(one -> ConfigRecords.emergency(one,
-                        emergencies.mayReview(caller, one) ? List.of("review") : List.of())).toList(),
+                        emergencies.mayReview(caller, one) ? List.of("review") : List.of(), emergencies.isStop(one)))
+                        .toList(),
                 null));
     }
 
@@ -57,6 +58,6 @@ final class EmergencyController {
         Unreviewed reviewed = emergencies.review(caller, ConfigController.key(namespace, item), version,
                 request.comment());
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(fence.current()))
-                .body(ConfigRecords.emergency(reviewed));
+                .body(ConfigRecords.emergency(reviewed, null, emergencies.isStop(reviewed)));
     }
 }

@@ -86,7 +86,7 @@ final class Previews {
                         one.getValue(),
                         "The document has a secret, and their token may not read the secrets of environment "
                                 + document.item().namespace(),
-                        null));
+                        null, true));
     }
 
     private Stream<ClientRejection> byApplication(Caller caller, Document document, String application, int count,
@@ -95,13 +95,13 @@ final class Previews {
         return Stream.concat(
                 checks.firstWrongType(caller, item.namespace(), application, document.format(), document.content())
                         .map(finding -> new ClientRejection(item.name().value(), application, count,
-                                "Line " + finding.line() + ": " + finding.problem(), null))
+                                "Line " + finding.line() + ": " + finding.problem(), null, null))
                         .stream(),
                 missing.find(caller, application, item, change).stream().limit(MAX_MISSING)
                         .map(one -> new ClientRejection(item.name().value(), application, count,
                                 "New instances will not start without " + one.name() + ", which is required by "
                                         + one.by() + (one.through() == null ? "" : " through " + one.through()),
-                                one.name())));
+                                one.name(), null)));
     }
 
     /** Returns those deletions of items that will need a confirmation. The caller must have the right to delete them. */

@@ -8,6 +8,7 @@ import dev.roster.api.overview.RolloutEvent;
 import dev.roster.api.overview.VersionEffect;
 import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.ReleaseEntry;
@@ -26,6 +27,7 @@ import dev.roster.server.rollout.cause.Cause;
 import dev.roster.server.rollout.cause.Diagnosis;
 import dev.roster.server.rollout.cause.Incident;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -46,8 +48,10 @@ final class ActivityRecords {
     private final VersionEffects effects;
     private final ChangeSets changeSets;
     private final CauseChanges changes;
+    private final Emergencies emergencies;
 
-    ActivityRecords(VersionEffects effects, ChangeSets changeSets, CauseChanges changes) {
+    ActivityRecords(VersionEffects effects, ChangeSets changeSets, CauseChanges changes, Emergencies emergencies) {
+        this.emergencies = emergencies;
         this.effects = effects;
         this.changeSets = changeSets;
         this.changes = changes;
@@ -123,6 +127,9 @@ final class ActivityRecords {
             Decision decision = change instanceof Change.OfReview one
                     ? one.decision()
                     : change instanceof Change.OfCanary one ? one.decision() : null;
+            Optional<Change.OfItem> version = detailed && change instanceof Change.OfItem one
+                    ? Optional.of(one)
+                    : Optional.empty();
             return new ActivityEntry(change.at(), entry.topic().name().toLowerCase(Locale.ROOT),
                     entry.namespace().value(), entry.name(),
                     relation == null ? null : relation.name().toLowerCase(Locale.ROOT),
@@ -133,7 +140,22 @@ final class ActivityRecords {
                     set == null ? null : ChangeSetRecords.summary(set),
                     detailed ? effect(change) : null, rotated,
                     decision == null ? null : ChangeSetRecords.entry(decision),
-                    change instanceof Change.OfRestarts one ? (Integer) one.restarts() : null);
+                    change instanceof Change.OfRestarts one ? (Integer) one.restarts() : null,
+                    version.flatMap(one -> effects.undoneBy(one.item(), one.version())).orElse(null),
+                    trueOrNull(version.filter(one -> effects.wasUndone(one.item(), one.version().version()))),
+                    trueOrNull(version.filter(this::skippedReview)));
+        }
+
+        private static @Nullable Boolean trueOrNull(Optional<?> found) {
+            return found.map(_ -> true).orElse(null);
+        }
+
+        /** A later stop of its rollout, or a later change of its secrets, is also stored under a version. */
+        private boolean skippedReview(Change.OfItem one) {
+            long version = one.version().version();
+            return caller.may(Role.READER, one.item().place())
+                    && emergencies.between(caller, one.item(), version, version).stream()
+                            .anyMatch(found -> found.at().equals(one.version().publishedAt()));
         }
 
         private record Version(ItemKey item, long version) {}

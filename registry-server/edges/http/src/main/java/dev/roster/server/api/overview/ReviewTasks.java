@@ -22,7 +22,7 @@ record ReviewTasks(ChangeSets sets, Emergencies emergencies) {
         return namespaces.stream().map(NamespaceHealth::summary).flatMap(summary -> Stream.concat(
                 summary.changeSets().stream()
                         .flatMap(set -> sets.task(caller, set.key()).map(task -> of(set, task)).stream()),
-                summary.emergencies().stream().filter(one -> emergencies.mayReview(caller, one)).map(ReviewTasks::of)))
+                summary.emergencies().stream().filter(one -> emergencies.mayReview(caller, one)).map(this::of)))
                 .sorted(Comparator.comparing(ReviewTask::since)).limit(MAX_TASKS).toList();
     }
 
@@ -35,8 +35,9 @@ record ReviewTasks(ChangeSets sets, Emergencies emergencies) {
                 comment == null ? null : ChangeSetRecords.entry(comment));
     }
 
-    private static ReviewTask of(Emergencies.Unreviewed one) {
-        return new ReviewTask(one.item().namespace().value(), "emergency", one.version(), one.item().name().value(),
+    private ReviewTask of(Emergencies.Unreviewed one) {
+        return new ReviewTask(one.item().namespace().value(), emergencies.isStop(one) ? "stop" : "emergency",
+                one.version(), one.item().name().value(),
                 one.emergency().by(), one.at(), null);
     }
 }

@@ -22,7 +22,8 @@ final class IdentityController {
     @GetMapping("/api/v1/identity/permissions")
     @RequiresRole(Role.NONE)
     Permissions permissions(Caller caller, ReadOptions options) {
-        return new PermissionReport(caller, grants.names(caller)).of(identity(caller, options));
+        return new PermissionReport(caller, grants.names(caller)).of(identity(caller, options),
+                grants.isLimited(caller));
     }
 
     /** Accepts and ignores the read options that clients send with every read: the caller is already known. */

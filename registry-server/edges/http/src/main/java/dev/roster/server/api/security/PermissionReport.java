@@ -27,7 +27,7 @@ record PermissionReport(Caller caller, GrantedNames granted) {
     /** What the admin of a pattern can use before any namespace matches it. */
     private static final Set<Permission> BY_PATTERN = Set.of(Permission.ADMINISTER, Permission.CREATE_NAMESPACE);
 
-    Permissions of(Identity identity) {
+    Permissions of(Identity identity, boolean limited) {
         List<Permission> everywhere = all().filter(one -> isHeld(one, AccessScope.EVERYWHERE)).toList();
         Map<List<HeldPermission>, List<String>> namespaces = new LinkedHashMap<>();
         for (NamespaceName namespace : granted.namespaces()) {
@@ -43,7 +43,8 @@ record PermissionReport(Caller caller, GrantedNames granted) {
                 all().filter(one -> everywhere.contains(one) || inSome.contains(one)
                         || (BY_PATTERN.contains(one) && caller.rights().allowByAPattern(Role.ADMIN))).toList(),
                 namespaces.entrySet().stream().map(some -> new NamespacePermissions(some.getValue(), some.getKey()))
-                        .toList());
+                        .toList(),
+                limited ? true : null);
     }
 
     /** Leaves out each entry that says the same as a shorter prefix. */

@@ -8,6 +8,7 @@ import dev.roster.api.config.ConfigSummary;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.EmergencyPublication;
 import dev.roster.server.config.ConfigView.ItemPage;
+import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.Emergencies.Review;
 import dev.roster.server.config.Emergencies.Unreviewed;
 import dev.roster.server.config.ItemKey;
@@ -64,22 +65,20 @@ public final class ConfigRecords {
         };
         return new ConfigVersion(entry.version(), action, format(entry.format()), entry.contentHash(),
                 entry.restoredVersion(), entry.comment(), entry.publishedAt(), entry.publishedBy(), entry.revision(),
-                unreviewed == null ? null : emergency(unreviewed), origin == null ? null : origin.set().key().id(),
+                unreviewed == null ? null : emergency(unreviewed, null, Emergencies.isStop(unreviewed, entry)),
+                origin == null ? null : origin.set().key().id(),
                 origin == null ? null : origin.authors());
     }
 
     /** Returns a version that was published without review. */
-    public static EmergencyPublication emergency(Unreviewed version) {
-        return emergency(version, null);
-    }
-
-    public static EmergencyPublication emergency(Unreviewed version, @Nullable List<String> actions) {
+    public static EmergencyPublication emergency(Unreviewed version, @Nullable List<String> actions, boolean stopped) {
         Review review = version.review();
         long changeSet = version.emergency().changeSet();
         return new EmergencyPublication(version.item().namespace().value(), version.item().name().value(),
                 version.version(), version.emergency().reason(), version.emergency().by(), version.at(),
                 changeSet == 0 ? null : changeSet, review == null ? null : review.by(),
-                review == null ? null : review.at(), review == null ? null : review.comment(), actions);
+                review == null ? null : review.at(), review == null ? null : review.comment(), actions,
+                stopped ? true : null);
     }
 
     /** Returns a warning about a document that is accepted nonetheless. */
