@@ -148,6 +148,21 @@ class ChangeSetOutlookPagesTest extends ChangesTest {
         }
     }
 
+    @Test
+    void aSecondReviewSaysWhichDraftsWereSavedAfterTheApproval() {
+        ask("REVIEW");
+        as(bob, "/changes/1");
+        push("Approve 1 item");
+        change("PUT", "/change-sets/1/drafts/cart?reopen=true", set().number(),
+                "{'action':'publish','format':'yaml','content':'size: 1'}");
+        act("'request_review'");
+
+        as(bob, "/changes/1");
+        assertThat(browser.page().select(".draft summary").eachText()).satisfiesExactly(
+                cart -> assertThat(cart).contains("cart", "edited since the approval"),
+                orders -> assertThat(orders).contains("orders", "as approved earlier"));
+    }
+
     private void ask(String way) {
         as(li, "/editor?item=orders");
         browser.press(browser.page().getElementById("check"), Map.of("content", "a: 3\n"));
