@@ -130,6 +130,19 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
                 .allMatch(item -> caller.may(needed, new ItemKey(set.key().namespace(), item).place()));
     }
 
+    /**
+     * Makes the audit entry that of a new change set, since an undo, a copy or an import has published nothing by then. Other
+     * actions, such as a retirement, do more and keep their names.
+     */
+    static void auditCreation(ChangeSet set) {
+        if (AuditContext.current().filter(act -> act.action().matches("(config|secret)\\..*")).isPresent()) {
+            AuditContext.rename("config.create-change-set");
+            AuditContext.addToTarget("changeSet", set.key().id());
+            AuditContext.addToTarget("step", set.status() == ChangeSet.Status.IN_REVIEW ? "request_review" : null);
+            AuditContext.note("change set", "none", set.about().title());
+        }
+    }
+
     private static String describe(ChangeSet set) {
         return "number " + set.number() + ", " + set.status().name().toLowerCase(Locale.ROOT) + ", "
                 + set.drafts().size() + (set.drafts().size() == 1 ? " draft" : " drafts");

@@ -23,7 +23,6 @@ import dev.roster.server.history.Decision;
 import dev.roster.server.history.DecisionHistory;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Accounts;
-import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
@@ -143,7 +142,7 @@ public final class ChangeSets {
         changes.forEach(change -> requireEditable(caller, namespace, change));
         return OptimisticChange.byThePresent(store, MAX_ATTEMPTS, view -> {
             ChangeSet set = empty(view, caller, namespace, about, status);
-            auditCreation(set);
+            ChangeSetUpdate.auditCreation(set);
             List<ChangeSetUpdate> updates = new ArrayList<>();
             for (ItemChange change : changes) {
                 if (set.find(change.item().name()).isPresent()) {
@@ -163,19 +162,6 @@ public final class ChangeSets {
             return Optional.empty();
         }).orElseThrow(() -> new ChangeSetMismatchException(
                 ChangeSetUpdate.nextKey(store.view(), namespace), 1));
-    }
-
-    /**
-     * Makes the audit entry that of a new change set, since an undo, a copy or an import has published nothing by then. Other
-     * actions, such as a retirement, do more and keep their names.
-     */
-    static void auditCreation(ChangeSet set) {
-        if (AuditContext.current().filter(act -> act.action().matches("(config|secret)\\..*")).isPresent()) {
-            AuditContext.rename("config.create-change-set");
-            AuditContext.addToTarget("changeSet", set.key().id());
-            AuditContext.addToTarget("step", set.status() == Status.IN_REVIEW ? "request_review" : null);
-            AuditContext.note("change set", "none", set.about().title());
-        }
     }
 
     /** Returns the next change set of a namespace, not stored yet. */

@@ -135,7 +135,7 @@ public final class SecretChanges {
         ChangeSet set = sets.empty(view, caller, change.name().namespace(),
                 new About(title.substring(0, Math.min(title.length(), About.MAX_TITLE)), comment, change),
                 Status.IN_REVIEW);
-        ChangeSets.auditCreation(set);
+        ChangeSetUpdate.auditCreation(set);
         ChangeSetUpdate draft = new ChangeSetUpdate(set, sealed.compares(), List.of(new PutKey(
                 ChangeSetKeys.draft(set.key(), change.name().owner().name()),
                 ChangeSetRecord.writeText(sealed.content()))));
