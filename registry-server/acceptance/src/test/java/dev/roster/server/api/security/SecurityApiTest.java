@@ -73,7 +73,8 @@ class SecurityApiTest extends ServerTest {
         read(send(asAdmin("/api/v1/users?limit=1000")), JsonNode.class).get("items").forEach(user -> {
             String name = user.get("name").asString();
             if (user.path("role").asString("").equals("admin") && !name.equals("admin")) {
-                assertThat(send(asAdmin("/api/v1/users/" + name).DELETE()).statusCode()).isEqualTo(204);
+                // The response has a body if they have issued tokens for applications.
+                assertThat(send(asAdmin("/api/v1/users/" + name).DELETE()).statusCode()).isIn(200, 204);
             }
         });
 
