@@ -11979,8 +11979,8 @@ components:
         rotated: {type: array, items: {type: string}, description: 'The references of the item that got a new value from their store; only the last rotation of each is known'}
         decision: {$ref: '#/components/schemas/HistoryEntry'}
         restarts: {type: integer, format: int32, description: 'How many routine restarts of instances it stands for; its change is the last start'}
-        undoes: {type: integer, format: int64, description: 'The version, among the 10 before, whose change this version takes back'}
-        undone: {type: boolean, description: 'True if what this version has changed is as it was before; else absent'}
+        undoes: {type: integer, format: int64, description: 'The latest version that this one undoes, as a rollback, an undo or its exact inverse'}
+        undone: {type: boolean, description: 'True if a later version undoes this one; else absent'}
         withoutReview: {type: boolean, description: 'True if this version was published in an emergency; else absent'}
     VersionEffect:
       type: object
@@ -12284,6 +12284,7 @@ components:
         emergency: {$ref: '#/components/schemas/EmergencyPublication', description: Only of versions that were published without review}
         changeSet: {type: integer, format: int64, description: 'The change set that has published it, if that is still kept and the caller may read it'}
         writtenBy: {type: array, items: {type: string}, description: The authors of that change set}
+        undoneBy: {type: integer, format: int64, description: 'In the history of an item or a property, the version that has undone it'}
     FeatureFlag:
       type: object
       required: [set, key, enabled, type, targeted, changedAt]
@@ -13316,6 +13317,7 @@ components:
       properties:
         name: {type: string}
         version: {type: integer, format: int64}
+        undo: {$ref: '#/components/schemas/ConfigVersion', description: The version that has undone it; only when one change set is read}
     DraftRequest:
       type: object
       additionalProperties: false

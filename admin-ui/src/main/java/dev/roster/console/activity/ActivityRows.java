@@ -150,7 +150,9 @@ public class ActivityRows {
         Long undoes = entry.undoes();
         return detailed(entry, link, undoes == null ? what : text("activity.undoes", what, undoes),
                 set == null ? version.comment() : set.title(), by(version),
-                effect != null && rights.mayUndo(ns, entry.name()) ? undo.toString() : null);
+                effect != null && !Boolean.TRUE.equals(entry.undone()) && rights.mayUndo(ns, entry.name())
+                        ? undo.toString()
+                        : null);
     }
 
     private String by(ConfigVersion version) {

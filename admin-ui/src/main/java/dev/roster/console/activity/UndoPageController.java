@@ -1,7 +1,9 @@
 package dev.roster.console.activity;
 
+import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.PreviewedChange;
+import dev.roster.api.config.PublishedDraft;
 import dev.roster.api.config.UndoRequest;
 import dev.roster.api.config.UndoResult;
 import dev.roster.api.overview.Overview;
@@ -75,6 +77,10 @@ class UndoPageController {
         model.addAttribute("regular", regular.orElse(null)).addAttribute("urgent", urgent.isPresent());
         urgent.or(() -> regular).ifPresentOrElse(result -> describe(api, ns, result, model),
                 () -> Forms.showRefusal(refusals.getLast(), model, response));
+        Long set = form.changeSet();
+        if (set != null && (regular.isPresent() || urgent.isPresent())) {
+            model.addAttribute("parts", parts(api, ns, set, rights));
+        }
         if (regular.isPresent() && !refusals.isEmpty()) {
             model.addAttribute("notUrgent", refusals.getLast().problem().detail());
         }
@@ -108,6 +114,14 @@ class UndoPageController {
         String done = now ? "revert.done.urgent" : "revert.done";
         Flash.done(redirect, result.changes().isEmpty() ? "revert.nothing" : done, failing);
         return back.or(form.home(ns).toString());
+    }
+
+    /** Returns the versions of a change set that the user may undo one by one; none unless several are left. */
+    private static List<PublishedDraft> parts(Api api, String ns, long set, Rights rights) {
+        List<PublishedDraft> left = api
+                .ask(ApiCall.get("/namespaces/{namespace}/change-sets/{id}", ns, set), ChangeSet.class).published()
+                .stream().filter(one -> one.undo() == null).toList();
+        return left.stream().filter(one -> left.size() > 1 && rights.mayUndo(ns, one.name())).toList();
     }
 
     private Optional<UndoResult> attempt(Api api, String ns, UndoForm form, boolean preview, @Nullable String emergency,

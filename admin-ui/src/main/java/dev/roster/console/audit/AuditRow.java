@@ -67,6 +67,11 @@ record AuditRow(AuditRecord entry, String time, String subject, @Nullable String
         return AuditStep.of(entry);
     }
 
+    /** Whether it only stopped to ask for a confirmation. */
+    public boolean asked() {
+        return entry.outcome().equals("confirmation-required");
+    }
+
     /** Whether it failed in a way that leaves open whether it was done. */
     public boolean unknown() {
         return entry.outcome().equals("outcome-unknown") || entry.outcome().equals("internal-error");

@@ -96,6 +96,8 @@ class HistoryController {
         describe(catalog, item, model);
         model.addAttribute("shown", shown).addAttribute("listing",
                 Listing.around(line, shown.content(), new LineNotes()));
+        model.addAttribute("undoneBy", api.all(catalog.get(item, "/versions"), ConfigVersion.class)
+                .filter(one -> one.version() == version).findFirst().map(ConfigVersion::undoneBy).orElse(null));
         model.addAttribute("here", Address.of(ns, "configs", item, "versions", Long.toString(version)));
         KubernetesView.addTo(model, ns, api);
         return "console/catalog/version";

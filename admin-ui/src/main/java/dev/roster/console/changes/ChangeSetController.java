@@ -81,6 +81,8 @@ class ChangeSetController {
         model.addAttribute("release", releases.isEmpty() ? null : releases.getFirst());
         model.addAttribute("nothingInEffect", releases.size() == set.published().size() && releases.stream().allMatch(
                 one -> one.status() == GrayRelease.Status.ABORTED || one.status() == GrayRelease.Status.ROLLED_BACK));
+        model.addAttribute("undone",
+                !set.published().isEmpty() && set.published().stream().allMatch(one -> one.undo() != null));
         return "console/changes/set";
     }
 

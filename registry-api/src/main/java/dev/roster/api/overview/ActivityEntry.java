@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param rotated the references of the item that got a new value from their store; only the last rotation of each is known
  * @param decision what was decided about the canary or the change set
  * @param restarts how many routine restarts of instances it stands for; its change is the last start
- * @param undoes the earlier version whose change this version takes back
- * @param undone true if what this version has changed is as it was before
+ * @param undoes the latest version that this one undoes, as a rollback, an undo or its exact inverse
+ * @param undone true if a later version undoes this one
  * @param withoutReview true if this version was published in an emergency
  */
 public record ActivityEntry(Instant at, String topic, String namespace, String name, @Nullable String relation,

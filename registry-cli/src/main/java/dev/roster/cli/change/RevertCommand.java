@@ -132,7 +132,7 @@ final class RevertCommand extends ApiCommand {
         String item = named.group(1);
         return item == null
                 ? api.ask(api.get("/change-sets/{id}", number), ChangeSet.class).published()
-                : List.of(new PublishedDraft(item, number));
+                : List.of(new PublishedDraft(item, number, null));
     }
 
     /** Returns the current versions if nothing of the change is left, or this command has undone all that it can. */

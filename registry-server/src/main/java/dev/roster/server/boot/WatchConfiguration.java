@@ -13,6 +13,7 @@ import dev.roster.server.overview.CauseChanges;
 import dev.roster.server.overview.NamespaceSummaries;
 import dev.roster.server.overview.Search;
 import dev.roster.server.overview.Timeline;
+import dev.roster.server.overview.UndoneVersions;
 import dev.roster.server.overview.VersionEffects;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.MemberCapacity;
@@ -34,7 +35,7 @@ import org.springframework.context.annotation.Import;
 /** Reads across features: the change stream and its limits, search and overviews. */
 @Configuration(proxyBeanMethods = false)
 @Import({ReadFence.class, Namespaces.class, Search.class, NamespaceSummaries.class, Timeline.class, CauseChanges.class,
-        VersionEffects.class, LogLevelHistory.class})
+        VersionEffects.class, UndoneVersions.class, LogLevelHistory.class})
 class WatchConfiguration {
 
     @Bean

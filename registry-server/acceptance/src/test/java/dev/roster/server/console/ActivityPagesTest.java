@@ -128,8 +128,10 @@ class ActivityPagesTest extends ChangesTest {
                 {"instance": "1", "items": {"%1$s/orders": 2, "%1$s/application": 1}, "period": "PT1S", "errors": 500, "latencies": [500]}"""
                         .formatted(namespace));
         awaitText("/apps/orders", "after 2 changes that came together.");
+        assertThat(shown(".failure")).contains("covers the last 15 seconds", "since its failures began");
         follow(".failure .button");
         push("Undo now");
+        assertThat(shown(".failure")).contains("Those changes have been undone.");
 
         assertThat(stored("/configs/orders") + stored("/configs/application")).contains("max-items: 10",
                 "config-not-found");

@@ -66,6 +66,45 @@ class AttributionPagesTest extends ChangesTest {
         assertThat(shown(".timeline li:eq(0)")).contains("as version 4, which undoes version 2", "Without review");
         assertThat(shown(".timeline li:eq(1)")).doesNotContain("Undone", "undoes", "Without review");
         assertThat(shown(".timeline li:eq(2)")).contains("as version 2 Undone");
+        assertThat(browser.page().select(".timeline li:eq(2) a[href*=/undo]")).isEmpty();
+    }
+
+    @Test
+    void anOrdinaryVersionUndoesOnlyAsAnExactInverse() {
+        change("PUT", "/configs/orders", 3, "{'format': 'yaml', 'content': 'max-items: 10\\ntext: b\\nmore: 1'}");
+        signInAsAdmin();
+        open("/activity");
+        assertThat(shown(".timeline")).contains("as version 4").doesNotContain("undoes", "Undone");
+
+        change("PUT", "/configs/orders", 4, "{'format': 'yaml', 'content': 'max-items: 10\\ntext: a\\nmore: 1'}");
+        open("/activity");
+        assertThat(shown(".timeline")).contains("as version 5, which undoes version 3", "as version 3 Undone");
+
+        call("POST", "/config-undos", "{\"versions\": {\"orders\": [5]}}");
+        open("/activity");
+        assertThat(shown(".timeline")).contains("as version 6, which undoes version 5")
+                .doesNotContain("as version 3 Undone");
+    }
+
+    @Test
+    void aRecordedUndoCountsThoughItIsNoInverse() {
+        change("PUT", "/configs/orders", 3, "{'format': 'yaml', 'content': 'max-items: 7\\ntext: b'}");
+        call("POST", "/config-undos", "{\"versions\": {\"orders\": [2]}, \"conflicts\": \"overwrite\"}");
+        signInAsAdmin();
+
+        open("/activity");
+
+        assertThat(shown(".timeline")).contains("as version 5, which undoes version 2", "as version 2 Undone");
+    }
+
+    @Test
+    void aRequestForConfirmationIsNotShownAsAFailure() {
+        call("PUT", "/config-reports/1", """
+                {"application": "orders", "items": [{"name": "orders", "fetchedVersion": 3, "appliedVersion": 3}]}""");
+        assertThat(send(here("/configs/orders").header("If-Match", "*").DELETE()).statusCode()).isEqualTo(409);
+        signInAsAdmin();
+
+        assertThat(audited("config.delete")).contains("Asked for confirmation").doesNotContain("Rejected");
     }
 
     @Test

@@ -34,6 +34,10 @@ class UndoLinksPagesTest extends ChangesTest {
         assertThat(browser.page().location()).endsWith(page);
         assertThat(browser.notice()).isEqualTo("The undo is published.");
         assertThat(stored("/configs/orders")).contains("max-items: 10\\ntext: b");
+        if (!page.contains("/compare")) {
+            assertThat(shown("main")).contains("Undone");
+            assertThat(browser.page().select(LINK)).isEmpty();
+        }
 
         signInAs("reader");
         open(page);
@@ -75,6 +79,26 @@ class UndoLinksPagesTest extends ChangesTest {
 
         assertThat(browser.page().location()).endsWith("/changes/1");
         assertThat(stored("/configs/orders")).contains("max-items: 0");
+        assertThat(shown(".undone")).contains("The change of orders was undone by ", "with version 5");
+        assertThat(browser.page().select("main a[href*='/undo']")).isEmpty();
+    }
+
+    @Test
+    void offersToUndoEachItemOfAChangeSetAlone() {
+        call("POST", "/change-sets", """
+                {"title": "Both", "changes": [
+                  {"name": "orders", "expectedVersion": 3, "action": "publish", "format": "yaml", "content": "max-items: 9"},
+                  {"name": "limits", "action": "publish", "format": "yaml", "content": "size: 6"}]}""");
+        change("POST", "/change-sets/1/actions", 1, "{'action': 'publish'}");
+        open("/undo?changeSet=1&item=limits&version=1");
+        assertThat(shown(".band")).contains("Undo only limits");
+
+        browser.click("Undo only orders");
+        push("Undo now");
+
+        open("/changes/1");
+        assertThat(shown(".undone")).contains("orders").doesNotContain("limits");
+        assertThat(browser.page().select("main a[href*='/undo']")).hasSize(1);
     }
 
     @Test

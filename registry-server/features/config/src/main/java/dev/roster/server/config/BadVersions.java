@@ -39,7 +39,7 @@ public final class BadVersions {
 
     /** Returns the operations that mark a version; none if it has a mark. */
     public static List<Operation> mark(ReadView view, ItemKey item, long version, Reason reason) {
-        if (isMarked(view, item, version)) {
+        if (view.find(key(item, version)).isPresent()) {
             return List.of();
         }
         return Stream.<Operation>concat(
@@ -49,9 +49,13 @@ public final class BadVersions {
                 .toList();
     }
 
-    /** Returns whether a version has a mark. */
-    public static boolean isMarked(ReadView view, ItemKey item, long version) {
-        return view.find(key(item, version)).isPresent();
+    /** Returns the version that the undo of a revision has marked. One that had a mark before has kept that. */
+    public static Optional<Long> undoneAt(ReadView view, ItemKey item, long revision) {
+        return view.read(KeyRange.prefix(prefix(item)), Integer.MAX_VALUE).keys().stream()
+                .filter(stored -> stored.modified().value() == revision
+                        && new ValueReader(stored.value(), FORMAT).choice("reason", Reason.class) == Reason.UNDONE)
+                .map(stored -> HexFormat.fromHexDigitsToLong(stored.key().utf8().substring(prefix(item).length())))
+                .findFirst();
     }
 
     /** Returns a warning, in English, if a new version brings back what a bad one had changed. */

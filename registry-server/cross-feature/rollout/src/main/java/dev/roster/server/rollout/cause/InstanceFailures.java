@@ -179,12 +179,12 @@ final class InstanceFailures {
         return failing.stream().map(Failing::id).toList();
     }
 
-    /** Returns a text such as "40 of 40 requests failed on 1 instance, and 2 others have no failures". */
+    /** Returns a text such as "40 of 40 requests have failed on 1 instance since its failures began". */
     String describe() {
         List<RequestSpan> spans = failing.stream().flatMap(one -> one.since.stream()).toList();
         return spans.stream().mapToLong(RequestSpan::errors).sum() + " of "
                 + spans.stream().mapToLong(RequestSpan::calls).sum() + " requests have failed on " + failing.size()
-                + (failing.size() == 1 ? " instance" : " instances")
+                + (failing.size() == 1 ? " instance since its" : " instances since their") + " failures began"
                 + (healthy.isEmpty() ? "" : ". Instances without failures: " + healthy.size());
     }
 }

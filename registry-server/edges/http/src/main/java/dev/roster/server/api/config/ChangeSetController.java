@@ -6,12 +6,14 @@ import dev.roster.api.config.ChangeSetRequest;
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.changeset.ChangeSets.ChangeSetPage;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.overview.UndoneVersions;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -25,6 +27,7 @@ import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -43,8 +46,10 @@ import org.springframework.web.bind.annotation.RestController;
 final class ChangeSetController {
     private final ChangeSets sets;
     private final ReadFence fence;
+    private final UndoneVersions undone;
 
-    ChangeSetController(ChangeSets sets, ReadFence fence) {
+    ChangeSetController(ChangeSets sets, ReadFence fence, UndoneVersions undone) {
+        this.undone = undone;
         this.sets = sets;
         this.fence = fence;
     }
@@ -99,7 +104,10 @@ final class ChangeSetController {
         long revision = fence.await(options.linearizable(), options.minRevision());
         var set = sets.get(caller, key);
         return ResponseEntity.ok().headers(answer(HttpStatus.OK, revision, set).getHeaders())
-                .body(ChangeSetRecords.set(set, sets.history(set), sets.actions(caller, set), sets.inEffect(set)));
+                .body(ChangeSetRecords.set(set, sets.history(set), sets.actions(caller, set), sets.inEffect(set),
+                        (item, version) -> Optional.of(new ItemKey(key.namespace(), item))
+                                .filter(one -> caller.may(Role.READER, one.place()))
+                                .flatMap(one -> undone.undoOf(one, version))));
     }
 
     static ChangeSetKey key(String namespace, long id) {

@@ -12,6 +12,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.overview.UndoneVersions;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -42,9 +43,11 @@ final class HistoryController {
     private final ShownReleases shown;
     private final Emergencies emergencies;
     private final ChangeSets sets;
+    private final UndoneVersions undone;
 
     HistoryController(ConfigReleases releases, ReadFence fence, ShownReleases shown, Emergencies emergencies,
-            ChangeSets sets) {
+            ChangeSets sets, UndoneVersions undone) {
+        this.undone = undone;
         this.sets = sets;
         this.emergencies = emergencies;
         this.shown = shown;
@@ -67,12 +70,13 @@ final class HistoryController {
                 : emergencies
                         .between(caller, key, page.versions().getLast().version(), page.versions().getFirst().version())
                         .stream().collect(Collectors.toMap(Unreviewed::version, Function.identity()));
+        var undos = undone.since(key, page.versions().isEmpty() ? Long.MAX_VALUE : page.versions().getLast().version());
         var origins = sets.origins(caller, key.namespace());
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(page.revision()))
                 .body(new Page<>(page.revision(),
                         page.versions().stream()
                                 .map(entry -> ConfigRecords.version(entry, unreviewed.get(entry.version()),
-                                        origins.apply(key.name(), entry).orElse(null)))
+                                        origins.apply(key.name(), entry).orElse(null), undos.get(entry.version())))
                                 .toList(),
                         next(page)));
     }

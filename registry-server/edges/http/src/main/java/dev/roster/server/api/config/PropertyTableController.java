@@ -16,6 +16,7 @@ import dev.roster.server.config.table.PropertyTables.Table;
 import dev.roster.server.config.table.PropertyTables.Work;
 import dev.roster.server.feed.ChangeFeed.Change;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.overview.UndoneVersions;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -47,8 +48,11 @@ final class PropertyTableController {
     private final PropertyTables tables;
     private final PropertyHistories histories;
     private final ReadFence fence;
+    private final UndoneVersions undone;
 
-    PropertyTableController(PropertyTables tables, PropertyHistories histories, ReadFence fence) {
+    PropertyTableController(PropertyTables tables, PropertyHistories histories, ReadFence fence,
+            UndoneVersions undone) {
+        this.undone = undone;
         this.tables = tables;
         this.histories = histories;
         this.fence = fence;
@@ -98,8 +102,11 @@ final class PropertyTableController {
         long revision = fence.await(options.linearizable(), options.minRevision());
         PropertyHistories.History history = histories.read(caller, ConfigController.key(namespace, item), name,
                 condition, Objects.requireNonNullElse(before, Long.MAX_VALUE));
+        var undos = undone.since(ConfigController.key(namespace, item),
+                history.steps().stream().mapToLong(step -> step.version().version()).min().orElse(Long.MAX_VALUE));
         List<PropertyVersion> versions = history.steps().stream().map(step -> new PropertyVersion(
-                ConfigRecords.version(step.version()), change(step.change()), step.value(), step.previousValue()))
+                ConfigRecords.version(step.version(), null, null, undos.get(step.version().version())),
+                change(step.change()), step.value(), step.previousValue()))
                 .toList();
         return at(revision, new PropertyHistory(versions, history.nextBefore()));
     }

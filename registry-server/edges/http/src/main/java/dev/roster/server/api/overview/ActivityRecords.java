@@ -20,6 +20,7 @@ import dev.roster.server.overview.ApplicationScope;
 import dev.roster.server.overview.CauseChanges;
 import dev.roster.server.overview.Change;
 import dev.roster.server.overview.TimelineEntry;
+import dev.roster.server.overview.UndoneVersions;
 import dev.roster.server.overview.VersionEffects;
 import dev.roster.server.rollout.analysis.Change.Published;
 import dev.roster.server.rollout.analysis.ErrorRate;
@@ -49,8 +50,11 @@ final class ActivityRecords {
     private final ChangeSets changeSets;
     private final CauseChanges changes;
     private final Emergencies emergencies;
+    private final UndoneVersions undone;
 
-    ActivityRecords(VersionEffects effects, ChangeSets changeSets, CauseChanges changes, Emergencies emergencies) {
+    ActivityRecords(VersionEffects effects, ChangeSets changeSets, CauseChanges changes, Emergencies emergencies,
+            UndoneVersions undone) {
+        this.undone = undone;
         this.emergencies = emergencies;
         this.effects = effects;
         this.changeSets = changeSets;
@@ -91,12 +95,12 @@ final class ActivityRecords {
             Diagnosis first = incident.first();
             List<TimelineEntry> blamed = changes.blamed(first);
             ErrorRate calls = first.firstCalls();
-            boolean undone = !blamed.isEmpty()
+            boolean allUndone = !blamed.isEmpty()
                     && blamed.stream().allMatch(entry -> entry.change() instanceof Change.OfItem one
-                            && effects.isUndone(one.item(), one.version().version()));
+                            && undone.undoOf(one.item(), one.version().version()).isPresent());
             return new RequestFailure(first.service().name().value(), first.rate().since(), first.rate().percent(),
-                    first.rate().percentBefore(), blamed.stream().map(this::entry).toList(), undone,
-                    incident.message() + (undone ? " That has been undone." : ""),
+                    first.rate().percentBefore(), blamed.stream().map(this::entry).toList(), allUndone,
+                    incident.message() + (allUndone ? " That has been undone." : ""),
                     first.calls().stream().map(one -> one.name().value()).toList(),
                     calls == null ? null : (Double) calls.percent(), cause(first.cause()), incident.alsoFailing(),
                     changes.recent(caller, first).stream().map(this::entry).toList());
@@ -141,8 +145,8 @@ final class ActivityRecords {
                     detailed ? effect(change) : null, rotated,
                     decision == null ? null : ChangeSetRecords.entry(decision),
                     change instanceof Change.OfRestarts one ? (Integer) one.restarts() : null,
-                    version.flatMap(one -> effects.undoneBy(one.item(), one.version())).orElse(null),
-                    trueOrNull(version.filter(one -> effects.wasUndone(one.item(), one.version().version()))),
+                    version.flatMap(one -> undone.undoes(one.item(), one.version())).orElse(null),
+                    trueOrNull(version.flatMap(one -> undone.undoOf(one.item(), one.version().version()))),
                     trueOrNull(version.filter(this::skippedReview)));
         }
 

@@ -60,7 +60,8 @@ final class RecentChangeController {
     static RecentChange record(Change change, ChangeSets.@Nullable Origin origin) {
         return switch (change) {
             case Change.OfItem(var at, var item, var version) -> new RecentChange(at, Kind.VERSION,
-                    item.name().value(), version.version(), ConfigRecords.version(version, null, origin), null, null,
+                    item.name().value(), version.version(), ConfigRecords.version(version, null, origin, null), null,
+                    null,
                     null, null);
             case Change.OfGrayRelease(var at, var release, var event) -> new RecentChange(at, Kind.GRAY_RELEASE,
                     release.item().name().value(), release.version(), null, GrayRecords.event(event), null, null, null);

@@ -11,6 +11,7 @@ import dev.roster.api.secrets.ProposedSecret;
 import dev.roster.api.secrets.SecretChangeRequest;
 import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
 import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.config.changeset.ChangeSetAction;
@@ -21,6 +22,8 @@ import dev.roster.server.config.reference.SecretChange;
 import dev.roster.server.history.Decision;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Change sets, as records of the API. */
@@ -29,7 +32,7 @@ public final class ChangeSetRecords {
 
     /** Returns a change set, without its documents. */
     public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set) {
-        return set(set, null, null, null);
+        return set(set, null, null, null, (_, _) -> Optional.empty());
     }
 
     public static HistoryEntry entry(Decision decision) {
@@ -41,7 +44,8 @@ public final class ChangeSetRecords {
     }
 
     public static ChangeSet set(dev.roster.server.config.changeset.ChangeSet set, @Nullable List<Decision> history,
-            @Nullable List<ChangeSetAction> actions, @Nullable List<ItemName> inEffect) {
+            @Nullable List<ChangeSetAction> actions, @Nullable List<ItemName> inEffect,
+            BiFunction<ItemName, Long, Optional<ReleaseEntry>> undos) {
         SecretChange secret = set.about().secret();
         ChangeSetKey key = set.key();
         Schedule schedule = set.schedule();
@@ -54,7 +58,8 @@ public final class ChangeSetRecords {
                                 verdict.held() == null ? null : verdict.held().name().toLowerCase(Locale.ROOT)))
                         .toList(),
                 schedule == null ? null : schedule.at(), schedule == null ? null : schedule.by(), set.failure(),
-                set.published().stream().map(one -> new PublishedDraft(one.item().value(), one.version())).toList(),
+                set.published().stream().map(one -> new PublishedDraft(one.item().value(), one.version(),
+                        undos.apply(one.item(), one.version()).map(ConfigRecords::version).orElse(null))).toList(),
                 history == null ? null : history.stream().map(ChangeSetRecords::entry).toList(),
                 secret == null
                         ? null

@@ -45,7 +45,7 @@ public final class ConfigRecords {
 
     /** Returns an entry of a history that was not published without a review. */
     public static ConfigVersion version(ReleaseEntry entry) {
-        return version(entry, null, null);
+        return version(entry, null, null, null);
     }
 
     /**
@@ -53,9 +53,10 @@ public final class ConfigRecords {
      *
      * @param unreviewed what is known of its publication without review, null if there was none
      * @param origin null if it is not known
+     * @param undo the version that has undone it; null if none is known
      */
     public static ConfigVersion version(ReleaseEntry entry, @Nullable Unreviewed unreviewed,
-            ChangeSets.@Nullable Origin origin) {
+            ChangeSets.@Nullable Origin origin, @Nullable ReleaseEntry undo) {
         ConfigVersion.Action action = switch (entry.action()) {
             case PUBLISHED -> ConfigVersion.Action.PUBLISHED;
             case ROLLED_BACK -> ConfigVersion.Action.ROLLED_BACK;
@@ -67,7 +68,7 @@ public final class ConfigRecords {
                 entry.restoredVersion(), entry.comment(), entry.publishedAt(), entry.publishedBy(), entry.revision(),
                 unreviewed == null ? null : emergency(unreviewed, null, Emergencies.isStop(unreviewed, entry)),
                 origin == null ? null : origin.set().key().id(),
-                origin == null ? null : origin.authors());
+                origin == null ? null : origin.authors(), undo == null ? null : undo.version());
     }
 
     /** Returns a version that was published without review. */
