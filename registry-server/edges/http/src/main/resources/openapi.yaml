@@ -12337,8 +12337,8 @@ components:
         reviewedBy: {type: string, description: Who has looked at it afterwards; not there while it waits for that}
         reviewedAt: {type: string, format: date-time}
         comment: {type: string, description: The review comment}
-        stopped: {type: boolean, description: 'True if the user did not publish the version, but stopped its canary or gray release; else absent'}
         actions: {type: array, items: {type: string}, description: '`review` if the caller may review it; only in the list of those that wait'}
+        stopped: {type: boolean, description: 'True if the user did not publish the version, but stopped its canary or gray release; else absent'}
     EmergencyPublicationPage:
       type: object
       required: [revision, items]
