@@ -142,6 +142,6 @@ public final class UndoneVersions {
     }
 
     private static boolean same(@Nullable Release one, @Nullable Release other) {
-        return one == null || other == null ? one == null && other == null : one.content().equals(other.content());
+        return (one == null || other == null) ? (one == null && other == null) : one.content().equals(other.content());
     }
 }
