@@ -81,6 +81,7 @@ class EveryPageIT {
                 "/undo?item=catalog&version=2", "/services?q=ordrs", "/services/orders",
                 "/services/orders/instances/orders-9",
                 "/services/checkout/instances/checkout-0",
+                "/services/orders/log-levels", "/activity?by=orders-lead&property=orders.checkout.retries",
                 "/services/orders/subscribers", "/services/orders/routing",
                 "/services/orders/routing/rule", "/changes/rollout", "/changes/rollout?service=orders",
                 "/services/orders/definition", "/services/mail-relay", "/registration",
