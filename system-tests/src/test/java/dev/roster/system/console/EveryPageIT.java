@@ -110,7 +110,7 @@ class EveryPageIT {
         return pages(PRODUCTION,
                 List.of("/apps/LONG", "/apps/LONG/activity", "/services?q=settlement", "/services/LONG",
                         "/services/LONG/instances/LONG",
-                        "/services/LONG/instances/LONG/log-levels",
+                        "/services/LONG/log-levels?instance=LONG",
                         "/configs/LONG", "/editor?item=LONG", "/coordination/locks/LONG",
                         "/keys?prefix=/schema/LONG/&key=/schema/LONG/LONG"));
     }

@@ -51,7 +51,7 @@ class KeyboardIT {
         page.waitForURL("**/apps/catalog");
         tabTo(page.getByLabel("Undo version 2 of catalog"));
         keys("Enter");
-        page.waitForURL("**/undo?*");
+        page.waitForURL("**/undo?**");
         tabTo(console.button("Request review"));
     }
 
