@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -50,7 +51,9 @@ class DenialPagesTest extends ChangesTest {
 
         send(json(asAdmin("/api/v1/users/" + name), "PUT", "{\"role\":\"editor\"}"));
 
-        open("/editor?item=orders");
-        assertThat(shown("main")).containsIgnoringCase("sign in again");
+        for (String page : List.of("/editor?item=orders", "/configs", "/activity")) {
+            open(page);
+            assertThat(shown("main")).containsOnlyOnce("Sign in again");
+        }
     }
 }
