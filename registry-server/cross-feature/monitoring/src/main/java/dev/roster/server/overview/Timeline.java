@@ -139,7 +139,7 @@ public final class Timeline {
         return page.newestFirst();
     }
 
-    /** Returns who made a change. A version is also the work of those who wrote its change set. */
+    /** Returns who made a change. The authors of a change set also count for its versions. */
     private Function<Change, Stream<String>> authors(Caller caller) {
         Map<NamespaceName, BiFunction<ItemName, ReleaseEntry, Optional<ChangeSets.Origin>>> origins = new HashMap<>();
         return change -> switch (change) {
