@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * Reconciles keys in parallel, but each key on one thread at a time. Requests for a waiting key are merged, changes go
- * before periodic checks, and failures are retried with backoff.
+ * before all periodic checks but one, and failures are retried with backoff.
  */
 final class WorkQueue {
     private static final int PARALLELISM = 8;
@@ -29,6 +30,8 @@ final class WorkQueue {
     private final Set<String> changed = new LinkedHashSet<>();
     private final Set<String> periodic = new LinkedHashSet<>();
     private final Set<String> running = new HashSet<>();
+    /** Those of the running keys that are periodic checks or retries. */
+    private final Set<String> rechecking = new HashSet<>();
     private final Set<Delayed> delayed = new HashSet<>();
     private final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
@@ -67,19 +70,24 @@ final class WorkQueue {
     }
 
     private void dispatch() {
-        // Periodic checks leave room for changes.
+        // Changes go first, but a steady stream of them must not stop retries and periodic checks.
+        if (rechecking.isEmpty()) {
+            rechecking.addAll(start(periodic, Math.min(running.size() + 1, PARALLELISM)));
+        }
         start(changed, PARALLELISM);
-        start(periodic, PARALLELISM / 4);
+        rechecking.addAll(start(periodic, PARALLELISM / 4));
     }
 
-    private void start(Set<String> waiting, int limit) {
-        for (String key : waiting.stream().filter(one -> !running.contains(one))
-                .limit(Math.max(0, limit - running.size())).toList()) {
+    private List<String> start(Set<String> waiting, int limit) {
+        List<String> keys = waiting.stream().filter(one -> !running.contains(one))
+                .limit(Math.max(0, limit - running.size())).toList();
+        for (String key : keys) {
             changed.remove(key);
             periodic.remove(key);
             running.add(key);
             executor.execute(() -> reconcile(key));
         }
+        return keys;
     }
 
     private void reconcile(String key) {
@@ -102,6 +110,7 @@ final class WorkQueue {
 
     private synchronized void finished(String key) {
         running.remove(key);
+        rechecking.remove(key);
         dispatch();
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,16 @@ class WorkQueueTest {
         queue.add("changed");
         run(started);
         assertThat(reconciled).containsExactly("a", "b", "changed", "c", "d");
+    }
+
+    @Test
+    void aStreamOfChangesLeavesTurnsForPeriodicChecks() {
+        IntStream.range(0, 100).forEach(i -> queue.add("changed" + i));
+        Stream.of("a", "b").forEach(queue::recheck);
+
+        run(started);
+
+        assertThat(reconciled.subList(0, 20)).contains("a", "b");
     }
 
     @Test

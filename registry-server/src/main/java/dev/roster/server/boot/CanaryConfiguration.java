@@ -4,6 +4,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.job.Job;
+import dev.roster.server.job.JobExecutor;
 import dev.roster.server.registry.health.MissingServices;
 import dev.roster.server.rollout.analysis.GrayAnalysis;
 import dev.roster.server.rollout.analysis.MetricQueries;
@@ -39,7 +40,7 @@ import org.springframework.context.annotation.Import;
 /** Statistics of calls and served requests, and the rollouts and publications that are judged by them. */
 @Configuration(proxyBeanMethods = false)
 @Import({Canaries.class, CanaryDriver.class, StepJudge.class, InstanceReturns.class, Stalls.class, GrayAnalysis.class,
-        PublicationWatch.class, Causes.class})
+        Causes.class})
 @EnableConfigurationProperties(PrometheusProperties.class)
 class CanaryConfiguration {
 
@@ -133,7 +134,10 @@ class CanaryConfiguration {
     }
 
     @Bean
-    Job publicationWatchJob(PublicationWatch watch) {
+    Job publicationWatchJob(Store store, ServedRequests requests, Causes causes, AutomaticUndo undo,
+            InstantSource clock) {
+        PublicationWatch watch = new PublicationWatch(store, requests, causes, undo,
+                JobExecutor.threadsOf("publication-watch"), clock);
         return Job.every("publication-watch", Duration.ofSeconds(1), watch::round).leaderOnly();
     }
 

@@ -40,6 +40,7 @@ import dev.roster.server.config.transfer.ImportRuns;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.deletion.Deletions;
 import dev.roster.server.job.Job;
+import dev.roster.server.job.JobExecutor;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
 import dev.roster.server.security.Reauthorization;
@@ -118,8 +119,9 @@ class ConfigCenterConfiguration {
 
     @Bean
     Job publicationJob(ChangeSetPublisher publisher, Reauthorization authors, AuditLog audit,
-            MeterRegistry meters) {
-        ScheduledPublications publications = new ScheduledPublications(publisher, authors, audit, meters);
+            InstantSource clock, MeterRegistry meters) {
+        ScheduledPublications publications = new ScheduledPublications(publisher, authors, audit,
+                JobExecutor.threadsOf("scheduled-publications"), clock, meters);
         return Job.every("scheduled-publications", Duration.ofSeconds(1), publications::round);
     }
 }

@@ -8,13 +8,16 @@ import dev.roster.server.config.delivery.ItemClients;
 import dev.roster.server.config.delivery.SharedReports;
 import dev.roster.server.config.effective.MissingProperties;
 import dev.roster.server.config.gray.GrayDriver;
+import dev.roster.server.config.gray.GrayJudge;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.config.gray.RegisteredIds;
 import dev.roster.server.config.start.InstanceStarts;
 import dev.roster.server.job.Job;
+import dev.roster.server.job.JobExecutor;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.rollout.analysis.RegisteredHealth;
+import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Role;
 import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.RosterProperties;
@@ -29,7 +32,7 @@ import org.springframework.context.annotation.Import;
 
 /** Delivery reports of applications, and the gray releases that depend on them. */
 @Configuration(proxyBeanMethods = false)
-@Import({RegisteredHealth.class, ItemAdoptions.class, ItemClients.class, GrayReleases.class, GrayDriver.class,
+@Import({RegisteredHealth.class, ItemAdoptions.class, ItemClients.class, GrayReleases.class,
         GrayWarnings.class,
         Forecasts.class, MissingProperties.class, InstanceStarts.class})
 class DeliveryConfiguration {
@@ -69,6 +72,12 @@ class DeliveryConfiguration {
     @Bean
     Job startsJob(InstanceStarts starts) {
         return Job.every("instance-starts", Duration.ofMinutes(5), starts::sweep).leaderOnly();
+    }
+
+    @Bean
+    GrayDriver grayDriver(GrayReleases releases, DeliveryReports reports, GrayJudge judge, InstantSource clock,
+            AuditLog audit, MeterRegistry meters) {
+        return new GrayDriver(releases, reports, judge, clock, audit, JobExecutor.threadsOf("gray-releases"), meters);
     }
 
     @Bean

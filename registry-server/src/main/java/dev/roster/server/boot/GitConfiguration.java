@@ -18,6 +18,7 @@ import dev.roster.server.config.git.jgit.Clones;
 import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
+import dev.roster.server.job.JobExecutor;
 import dev.roster.server.registry.check.AddressPolicy;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
@@ -80,7 +81,7 @@ class GitConfiguration {
     Job gitJob(Store store, GitAccess access, GitFetcher fetcher, InstantSource clock,
             GitMetrics metrics) {
         GitPoller poller = new GitPoller(store, access, fetcher,
-                fetch -> Thread.ofPlatform().daemon().name("git-fetch").start(fetch), clock, metrics);
+                JobExecutor.threadsOf("git-poller"), clock, metrics);
         return Job.every("git-poller", Duration.ofMillis(500), poller::round).leaderOnly().whenSkipped(poller::observe);
     }
 }

@@ -16,7 +16,10 @@ import dev.roster.server.config.secret.MarkedValues;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
+import dev.roster.server.job.JobExecutor;
 import dev.roster.server.lockout.RejectedSignIns;
+import dev.roster.server.platform.Turns;
+import dev.roster.server.platform.Turns.Turn;
 import dev.roster.server.registry.CheckHeaders;
 import dev.roster.server.secretstore.RemoteKeyWrapping;
 import dev.roster.server.settings.DataDirectory;
@@ -107,10 +110,11 @@ class SecretsConfiguration {
 
     @Bean
     @Conditional(HasKeyService.class)
-    Job keyServiceJob(Store store, SecretVault vault, Wrapping wrapping, ClusterView cluster) {
+    Job keyServiceJob(Store store, SecretVault vault, Wrapping wrapping, ClusterView cluster, InstantSource clock) {
         List<RemoteKeyWrapping> services = wrapping.providers().services();
+        Turns turns = Turns.oneOfEachHost(JobExecutor.threadsOf("key-service"), clock);
         return Job.every("key-service", Duration.ofSeconds(5), () -> {
-            services.forEach(RemoteKeyWrapping::maintain);
+            turns.round(() -> services.stream().map(one -> new Turn(one, one, one::maintain)).toList());
             if (cluster.state().caughtUp()) {
                 vault.unwrapAhead(store.view(), wrapping.keys().missing());
             }

@@ -70,7 +70,8 @@ class DefaultPlanTest extends GitFixture {
     private GrayDriver driver = driver();
 
     private GrayDriver driver() {
-        return new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(), new SimpleMeterRegistry());
+        return new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(), Runnable::run,
+                new SimpleMeterRegistry());
     }
 
     @BeforeEach

@@ -167,7 +167,8 @@ final class ConfigCenter implements AutoCloseable {
         releases = new ConfigReleases(store, local.clock, meters, vault, new GitEdits(store, access, metrics), null,
                 new PlannedGrayReleases(reports), null);
         publisher = new ChangeSetPublisher(store, releases, local.clock);
-        schedule = new ScheduledPublications(publisher, Reauthorization.open(), new AuditLog(), meters);
+        schedule = new ScheduledPublications(publisher, Reauthorization.open(), new AuditLog(), Runnable::run,
+                local.clock, meters);
         grays = new GrayReleases(store, releases, publisher, reports,
                 local.clock);
         flags = new FlagSwitch(store, releases, grays, local.clock);

@@ -6,6 +6,7 @@ import dev.roster.server.environment.DeletedEnvironments;
 import dev.roster.server.environment.Environment;
 import dev.roster.server.environment.Environment.Deleted;
 import dev.roster.server.environment.NamespaceMemory;
+import dev.roster.server.platform.Turns;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -35,6 +36,7 @@ public final class EnvironmentUpkeep {
     private final DeletedEnvironments deleted;
     private final InstantSource clock;
     private final List<NamespaceMemory> memories;
+    private final Turns turns = Turns.onCallingThread();
     private Map<NamespaceName, List<?>> lives = Map.of();
     private Instant nextSearch = Instant.MIN;
 
@@ -53,12 +55,10 @@ public final class EnvironmentUpkeep {
         if (!now.isBefore(nextSearch) && addMissingRecords()) {
             nextSearch = now.plus(BETWEEN_SEARCHES);
         }
-        for (Environment seen : Environment.all(store.view())) {
-            if (isDue(seen, now)) {
-                ReadView view = store.view();
-                Environment.find(view, seen.name()).filter(seen::equals).ifPresent(_ -> advance(view, seen));
-            }
-        }
+        turns.round(Environment.all(store.view()).stream().filter(seen -> isDue(seen, now)).toList(), seen -> {
+            ReadView view = store.view();
+            Environment.find(view, seen.name()).filter(seen::equals).ifPresent(_ -> advance(view, seen));
+        });
     }
 
     private static boolean isDue(Environment environment, Instant now) {

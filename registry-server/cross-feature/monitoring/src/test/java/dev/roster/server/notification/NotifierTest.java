@@ -254,7 +254,7 @@ class NotifierTest {
         reports.add(ADMIN, new ClientReport(NamespaceName.DEFAULT, new ClientName("orders-1"), "orders", true,
                 List.of(new ItemReport(ORDERS.name(), 2, 1,
                         List.of(new BindingError("password", "hunter2 is no int"))))));
-        new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(), meters).round();
+        new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(), Runnable::run, meters).round();
         pass(1);
 
         assertThat(inbox.of("json")).singleElement().asString().contains("gray_release.rolled_back",

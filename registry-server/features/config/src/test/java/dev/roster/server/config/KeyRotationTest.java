@@ -28,6 +28,7 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Revision;
@@ -95,6 +96,22 @@ class KeyRotationTest {
             rotation.round();
         }
         return rotation.status(ADMIN, NAMESPACE).rotation().orElseThrow();
+    }
+
+    @Test
+    void finishedRotationsOfOtherNamespacesHoldUpNoNewOne() {
+        publish("hunter2", new Expectation.Unstated());
+        rotation.rotate(ADMIN, NAMESPACE);
+        runToTheEnd();
+        KeyValue finished = local.store.view().read(KeyRotation.STATES, 1).keys().getFirst();
+        for (int i = 0; i < 300; i++) {
+            Outcome.await(local.store.commit(Txn.of(new Operation.PutKey(
+                    Key.of(finished.key().utf8().replace("/default", "/a" + i)), finished.value()))));
+        }
+
+        rotation.rotate(ADMIN, NAMESPACE);
+
+        assertThat(runToTheEnd().finishedAt()).isNotNull();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.roster.server.job;
 
+import dev.roster.server.security.AuditContext;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -12,6 +13,14 @@ public interface JobExecutor extends Executor {
 
     /** Releases the threads, without waiting for them. */
     void shutdown();
+
+    /** Returns threads for the work that a job hands off. Like the job's own, their writes get no entry in the audit log. */
+    static Executor threadsOf(String job) {
+        return task -> Thread.ofPlatform().daemon().name(job).start(() -> {
+            AuditContext.beginWithoutEntry();
+            task.run();
+        });
+    }
 
     /**
      * Returns one timer thread and a pool that grows only while runs block, so to one thread per job at most.

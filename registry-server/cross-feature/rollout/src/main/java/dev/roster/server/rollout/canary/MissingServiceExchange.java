@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 
 /**
  * Sends the calls that found no instance to all members, so that overviews need not wait for other members. What a
@@ -37,11 +38,10 @@ public final class MissingServiceExchange {
         }
     }
 
-    /** Sends what is new, and forgets what is old. Call every few seconds on each member; blocks for at most two. */
+    /** Sends what is new, and forgets what is old. Call every few seconds on each member; blocks for at most two a message. */
     public void round() {
         missing.expire();
-        List<Dependency> batch = unsent.stream().limit(MAX_PER_MESSAGE).toList();
-        if (!batch.isEmpty()) {
+        for (List<Dependency> batch : unsent.stream().gather(Gatherers.windowFixed(MAX_PER_MESSAGE)).toList()) {
             batch.forEach(unsent::remove);
             members.ask(request -> {
                 request.count(batch.size());

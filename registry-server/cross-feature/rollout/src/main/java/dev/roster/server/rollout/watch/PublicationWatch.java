@@ -8,6 +8,8 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.config.reference.Rotation;
+import dev.roster.server.platform.Turns;
+import dev.roster.server.platform.Turns.Turn;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.Analysis;
 import dev.roster.server.rollout.analysis.Change;
@@ -31,12 +33,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,11 +65,13 @@ public final class PublicationWatch {
     private final AutomaticUndo undo;
     private final InstantSource clock;
     /** Reports are merged as they age, which would hide that a publication had worked at first. */
-    private final Set<Map.Entry<Change.Published, ServiceKey>> cleared = new HashSet<>();
+    private final Set<Map.Entry<Change.Published, ServiceKey>> cleared = ConcurrentHashMap.newKeySet();
+    private final Turns turns;
     private Instant nextRecheck = Instant.MIN;
 
     public PublicationWatch(Store store, ServedRequests requests, Causes causes, AutomaticUndo undo,
-            InstantSource clock) {
+            Executor threads, InstantSource clock) {
+        this.turns = Turns.oneOfEachHost(threads, clock);
         this.store = store;
         this.requests = requests;
         this.causes = causes;
@@ -77,7 +82,8 @@ public final class PublicationWatch {
     public void round() {
         List<Change.Published> suspects = requests.suspects();
         cleared.removeIf(one -> !suspects.contains(one.getKey()));
-        for (Change.Published change : suspects) {
+        // An undo may wait for a Git host.
+        turns.round(() -> suspects.stream().map(change -> new Turn(change, change.item().namespace(), () -> {
             try {
                 examine(change);
             } catch (StoreException.StoreUnavailableException e) {
@@ -85,7 +91,7 @@ public final class PublicationWatch {
             } catch (RuntimeException e) {
                 log.warn("Version {} of {} will be examined again", change.version(), change.item(), e);
             }
-        }
+        })).toList());
         if (clock.instant().isAfter(nextRecheck)) {
             nextRecheck = clock.instant().plus(RECHECK);
             store.view().read(Regression.ALL, Integer.MAX_VALUE).keys().stream()

@@ -57,7 +57,8 @@ class GrayEvidenceTest extends TwoMembers {
     private final GrayAnalysis analysis = new GrayAnalysis(local.store, a.served, _ -> Optional.ofNullable(faulty),
             queries, stalls,
             local.clock);
-    private final GrayDriver driver = new GrayDriver(grays, reports, analysis, local.clock, new AuditLog(), meters);
+    private final GrayDriver driver = new GrayDriver(grays, reports, analysis, local.clock, new AuditLog(),
+            Runnable::run, meters);
 
     @BeforeEach
     void start() {

@@ -74,7 +74,7 @@ class RandomGrayReleasesTest extends TwoMembers {
             new ChangeSetPublisher(local.store, releases, local.clock), leader, local.clock);
     private final GrayDriver driver = new GrayDriver(grays, leader,
             new GrayAnalysis(local.store, a.served, _ -> Optional.empty(), queries, stalls, local.clock), local.clock,
-            new AuditLog(), meters);
+            new AuditLog(), Runnable::run, meters);
     private final ServiceCatalog catalog = new ServiceCatalog(local.store, local.clock, random);
     private final Map<InstanceKey, Instant> closed = new HashMap<>();
 

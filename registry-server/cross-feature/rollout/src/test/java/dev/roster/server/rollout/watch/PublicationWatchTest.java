@@ -79,7 +79,7 @@ class PublicationWatchTest {
     private final PublicationWatch watch = new PublicationWatch(local.store, served, causes, new AutomaticUndo(
             new Undos(local.store, releases, new ChangeSets(local.store, local.clock),
                     local.clock)::revertAutomatically,
-            new AuditLog()), local.clock);
+            new AuditLog()), Runnable::run, local.clock);
     private final Map<String, Long> items = new HashMap<>();
     private List<String> changed = List.of();
 

@@ -194,8 +194,9 @@ public final class ChangeSetPublisher {
     }
 
     /** Returns the change sets that are due according to the local replica, earliest first. */
-    List<ChangeSetKey> due(int limit) {
-        return store.view().read(ChangeSetKeys.dueUntil(clock.instant()), limit).keys().stream().map(KeyValue::key)
+    List<ChangeSetKey> due() {
+        return store.view().read(ChangeSetKeys.dueUntil(clock.instant()), Integer.MAX_VALUE).keys().stream()
+                .map(KeyValue::key)
                 .map(ChangeSetKeys::readDue).toList();
     }
 

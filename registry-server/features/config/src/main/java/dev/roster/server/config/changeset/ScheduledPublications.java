@@ -1,5 +1,7 @@
 package dev.roster.server.config.changeset;
 
+import dev.roster.server.platform.Turns;
+import dev.roster.server.platform.Turns.Turn;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
@@ -7,8 +9,10 @@ import dev.roster.server.security.Reauthorization;
 import dev.roster.server.store.StoreException.UpgradeInProgressException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,9 +22,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ScheduledPublications {
 
-    /** Maximum change sets published per round. */
-    private static final int MAX_OF_A_ROUND = 20;
-
     private static final String ADDRESS = "(schedule)";
 
     private static final Logger log = LoggerFactory.getLogger(ScheduledPublications.class);
@@ -28,6 +29,7 @@ public final class ScheduledPublications {
     private final ChangeSetPublisher publisher;
     private final Reauthorization authors;
     private final AuditLog audit;
+    private final Turns turns;
     private final Counter done;
     private final Counter failed;
 
@@ -35,9 +37,11 @@ public final class ScheduledPublications {
      * Creates the job; nothing happens until {@link #round} is called.
      *
      * @param authors looks up the current permissions of the user who scheduled a change set
+     * @param threads run the publications, so that a hanging Git host or secret store blocks no other namespace
      */
     public ScheduledPublications(ChangeSetPublisher publisher, Reauthorization authors, AuditLog audit,
-            MeterRegistry meters) {
+            Executor threads, InstantSource clock, MeterRegistry meters) {
+        this.turns = Turns.oneOfEachHost(threads, clock);
         this.publisher = publisher;
         this.authors = authors;
         this.audit = audit;
@@ -53,13 +57,13 @@ public final class ScheduledPublications {
 
     /** Publishes the change sets that are due. After a store failure they are retried in the next round. */
     public void round() {
-        for (ChangeSetKey key : publisher.due(MAX_OF_A_ROUND)) {
+        turns.round(() -> publisher.due().stream().map(key -> new Turn(key, key.namespace(), () -> {
             try {
                 publish(key);
             } catch (UpgradeInProgressException e) {
                 log.debug("Change set {} waits until the upgrade is finalized", key, e);
             }
-        }
+        })).toList());
     }
 
     private void publish(ChangeSetKey key) {

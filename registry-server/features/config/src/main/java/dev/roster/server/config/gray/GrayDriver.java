@@ -12,6 +12,8 @@ import dev.roster.server.config.gray.GrayRelease.GrayEvent.Kind;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
 import dev.roster.server.config.gray.GrayRelease.Status;
 import dev.roster.server.config.reference.Rotation;
+import dev.roster.server.platform.Turns;
+import dev.roster.server.platform.Turns.Turn;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,6 +70,7 @@ public final class GrayDriver {
     private final GrayJudge judge;
     private final InstantSource clock;
     private final AuditLog audit;
+    private final Turns promotions;
     private final Map<Kind, Counter> done = new EnumMap<>(Kind.class);
     private @Nullable Instant leadsSince;
     private volatile int running;
@@ -75,9 +79,11 @@ public final class GrayDriver {
      * Creates the driver; nothing happens until {@link #round} is called.
      *
      * @param clock compared with the times of steps
+     * @param threads run the promotions, which may wait for a Git host
      */
     public GrayDriver(GrayReleases releases, DeliveryReports reports, GrayJudge judge, InstantSource clock,
-            AuditLog audit, MeterRegistry meters) {
+            AuditLog audit, Executor threads, MeterRegistry meters) {
+        this.promotions = Turns.oneOfEachHost(threads, clock);
         this.releases = releases;
         this.held = releases.heldSteps();
         this.reports = reports;
@@ -95,6 +101,11 @@ public final class GrayDriver {
 
     /** Evaluates every gray release. After a store failure it is retried in a later round. */
     public void round() {
+        promotions.round(this::evaluate);
+    }
+
+    /** Does all that is due except for the promotions, which it returns. */
+    private List<Turn> evaluate() {
         Instant now = clock.instant();
         Instant since = leadsSince;
         if (since == null) {
@@ -107,29 +118,39 @@ public final class GrayDriver {
         running = all.size();
         ReleaseQueue queue = new ReleaseQueue(all, releases, reports, now);
         List<Operation> holds = new ArrayList<>();
+        List<Turn> due = new ArrayList<>();
         for (List<GrayRelease> group : groups) {
-            GrayRelease release = group.getFirst();
-            try {
-                look(group, clock.instant(), settled, queue, holds);
-            } catch (GrayException | ConfigException | StoreException e) {
-                log.debug("Gray release {} of {} will be evaluated again", release.version(), release.item(), e);
-            } catch (RuntimeException e) {
-                // An unexpected failure of one gray release must not block the others.
-                log.error("Gray release {} of {} cannot be evaluated", release.version(), release.item(), e);
-            }
+            isolated(group.getFirst(), () -> look(group, clock.instant(), settled, queue, holds).ifPresent(due::add));
         }
         held.commit(holds);
         held.retain(all);
+        return due;
+    }
+
+    private static void isolated(GrayRelease release, Runnable work) {
+        try {
+            work.run();
+        } catch (GrayException | ConfigException | StoreException e) {
+            log.debug("Gray release {} of {} will be evaluated again", release.version(), release.item(), e);
+        } catch (RuntimeException e) {
+            // An unexpected failure of one gray release must not block the others.
+            log.error("Gray release {} of {} cannot be evaluated", release.version(), release.item(), e);
+        }
     }
 
     /** To be called while this member is not the leader, so that {@link #SETTLE} counts from its next election. */
     public void reset() {
         leadsSince = null;
         running = 0;
+        promotions.clear();
     }
 
-    /** @param holds takes the changes of held steps, which are written together */
-    private void look(List<GrayRelease> group, Instant now, boolean settled, ReleaseQueue queue,
+    /**
+     * Returns the group's promotion, if that is due.
+     *
+     * @param holds takes the changes of held steps, which are written together
+     */
+    private Optional<Turn> look(List<GrayRelease> group, Instant now, boolean settled, ReleaseQueue queue,
             List<Operation> holds) {
         boolean mayGoOn = settled && queue.admits(group);
         boolean due = mayGoOn;
@@ -171,22 +192,26 @@ public final class GrayDriver {
         if (!failures.isEmpty()) {
             act(group.stream().filter(one -> failures.containsKey(one.item())).findFirst().orElseThrow(),
                     Kind.ROLLED_BACK, failures);
-            return;
+            return Optional.empty();
         }
         GrayRelease first = group.getFirst();
 
         if (!pauses.isEmpty() && first.status() == Status.RUNNING) {
             act(first, Kind.PAUSED, pauses);
-            return;
+            return Optional.empty();
         }
         List<GrayRelease> widened = mayGoOn
                 ? AudienceChoice.next(group, one -> Objects.requireNonNull(clients.get(one)), idle, now)
                 : group;
         if (!widened.equals(group)) {
             releases.replace(first, widened);
+        } else if (due && first.isAtLastStep()) {
+            return Optional.of(new Turn(first.item(), first.item().namespace(),
+                    () -> isolated(first, () -> act(first, Kind.PROMOTED, remarks))));
         } else if (due) {
-            act(first, first.isAtLastStep() ? Kind.PROMOTED : Kind.ADVANCED, remarks);
+            act(first, Kind.ADVANCED, remarks);
         }
+        return Optional.empty();
     }
 
     /** Returns the rotation without whose rejections the errors would be within the limit. A rollback would not end those. */

@@ -4,6 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.secret.SecretException.DataKeyConflictException;
 import dev.roster.server.config.secret.SecretException.SecretUnreadableException;
 import dev.roster.server.config.secret.SecretVault.Sealed;
+import dev.roster.server.platform.Turns;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
@@ -64,6 +65,7 @@ public final class KeyRotation {
     private final KeyWrapping wrapping;
     private final List<SealedRecords> kinds;
     private final InstantSource clock;
+    private final Turns turns = Turns.onCallingThread();
 
     /**
      * Creates the service; nothing is re-encrypted until {@link #round} is called.
@@ -193,13 +195,15 @@ public final class KeyRotation {
     /** Continues pending re-encryptions on the leader. After a store failure they are retried in the next round. */
     public void round() {
         try {
-            for (KeyValue stored : store.view().read(STATES, BATCH).keys()) {
-                NamespaceName namespace = new NamespaceName(stored.key().utf8().substring(STATE.length()));
-                boolean more = RotationState.read(stored).finishedAt() == null;
-                for (int i = 0; i < BATCHES_OF_A_ROUND && more; i++) {
-                    more = batch(namespace);
-                }
-            }
+            turns.round(store.view().read(STATES, Integer.MAX_VALUE).keys().stream()
+                    .filter(stored -> RotationState.read(stored).finishedAt() == null)
+                    .map(stored -> new NamespaceName(stored.key().utf8().substring(STATE.length()))).toList(),
+                    namespace -> {
+                        boolean more = true;
+                        for (int i = 0; i < BATCHES_OF_A_ROUND && more; i++) {
+                            more = batch(namespace);
+                        }
+                    });
         } catch (MasterKeyUnavailableException e) {
             log.warn("The re-encryption of secrets waits for the master key: {}", e.getMessage());
         }

@@ -4,18 +4,49 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.ItemChange;
+import dev.roster.server.config.ItemChange.Expectation;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Publication;
 import dev.roster.server.config.changeset.ChangeSet.Status;
+import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.store.KeyRange;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScheduledPublicationsTest extends ChangeSetFixture {
     private final ScheduledPublications scheduled = new ScheduledPublications(publisher, Reauthorization.open(),
-            new AuditLog(), meters);
+            new AuditLog(), Runnable::run, local.clock, meters);
+
+    @Test
+    void aNamespaceWhosePublicationHangsDelaysNoOther() {
+        List<Runnable> threads = new ArrayList<>();
+        ScheduledPublications job = new ScheduledPublications(publisher, Reauthorization.open(), new AuditLog(),
+                threads::add, local.clock, meters);
+        for (int i = 0; i < 30; i++) {
+            ChangeSet set = set(publish(new ItemName("item" + i), "x: 1", 0));
+            publisher.schedule(ANN, set.key(), set.number(), later(10));
+        }
+        ItemKey other = ItemKey.parse("prod/a");
+        ChangeSet set = sets.create(ANN, other.namespace(), new ChangeSet.About("set", null));
+        set = sets.saveDraft(ANN, set.key(), set.number(), new ItemChange.Publish(other,
+                new Publication(DocumentFormat.YAML, "x: 1", null), new Expectation.Absent()));
+        publisher.schedule(ANN, set.key(), set.number(), later(20));
+        local.pass(Duration.ofSeconds(21));
+
+        job.round();
+        assertThat(threads).hasSize(2);
+        threads.getLast().run();
+
+        assertThat(sets.get(READER, set.key()).status()).isEqualTo(Status.PUBLISHED);
+        assertThat(count("done")).isEqualTo(1);
+    }
 
     @Test
     void keepsATimeThroughTheReview() {

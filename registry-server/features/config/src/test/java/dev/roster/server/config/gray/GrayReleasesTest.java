@@ -91,7 +91,8 @@ class GrayReleasesTest {
     private final GrayDriver driver = driver();
 
     private GrayDriver driver() {
-        return new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(), new SimpleMeterRegistry());
+        return new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(), Runnable::run,
+                new SimpleMeterRegistry());
     }
 
     @BeforeEach

@@ -55,6 +55,7 @@ class GrayWarningsTest {
     private final GrayReleases grays = new GrayReleases(local.store, releases,
             new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
     private final GrayDriver driver = new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(),
+            Runnable::run,
             meters);
     private final GrayWarnings warnings = new GrayWarnings(new ItemClients(local.store, reports),
             (_, _, _) -> Set.of("registered:80"));
@@ -101,7 +102,7 @@ class GrayWarningsTest {
         start(step("a:80"));
         report(reports, "a", 2, DeliveryState.NEEDS_RESTART);
         driver.round();
-        GrayDriver next = new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(),
+        GrayDriver next = new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(), Runnable::run,
                 new SimpleMeterRegistry());
         next.round();
 

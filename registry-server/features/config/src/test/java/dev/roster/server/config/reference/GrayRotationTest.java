@@ -79,7 +79,7 @@ class GrayRotationTest extends ReferenceFixture {
     }
 
     private GrayRelease drive(GrayJudge judge) {
-        GrayDriver driver = new GrayDriver(grays, reports, judge, local.clock, new AuditLog(), meters);
+        GrayDriver driver = new GrayDriver(grays, reports, judge, local.clock, new AuditLog(), Runnable::run, meters);
         driver.round();
         local.pass(Duration.ofSeconds(20));
         driver.round();

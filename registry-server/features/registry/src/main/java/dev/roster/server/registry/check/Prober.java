@@ -17,9 +17,12 @@ import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.StoreException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,7 +38,7 @@ import org.slf4j.LoggerFactory;
 final class Prober {
 
     /**
-     * Limit (Service discovery): Concurrent check calls of a member; further ones run a second later.
+     * Limit (Service discovery): Concurrent check calls of a member; further ones wait, and the longest waiting goes first.
      *
      * <p>Each holds a socket for at most its timeout.
      */
@@ -82,6 +85,10 @@ final class Prober {
 
     private record Subject(InstanceKey instance, Check check) {}
 
+    /** @param late nanoseconds since it became due */
+    private record Due(RegisteredInstance instance, CheckState state, CheckMethod.Call method, Series series,
+            long late) {}
+
     /** The results of one check so far. */
     private static final class Series {
         private long due;
@@ -100,14 +107,15 @@ final class Prober {
             return passed >= schedule.successes() || failed >= schedule.failures();
         }
 
-        synchronized boolean begin(long now, long interval) {
-            if (calling || due - now > 0) {
-                return false;
-            }
+        /** Negative unless a call is due. */
+        synchronized long late(long now) {
+            return calling ? -1 : now - due;
+        }
+
+        synchronized void begin(long now, long interval) {
             calling = true;
             // Runs missed under load are skipped.
             due = Math.max(due + interval, now);
-            return true;
         }
 
         synchronized void end() {
@@ -117,15 +125,27 @@ final class Prober {
 
     /** Starts the checks that are due. */
     void tick(List<RegisteredInstance> own) {
+        long now = nanoTime.getAsLong();
         Map<Subject, Series> next = new HashMap<>();
+        List<Due> due = new ArrayList<>();
         for (RegisteredInstance instance : own) {
             for (CheckState state : instance.checks()) {
                 if (state.check().method() instanceof CheckMethod.Call method) {
-                    look(instance, state, method, next);
+                    Subject subject = new Subject(instance.key(), state.check());
+                    Series series = Objects.requireNonNullElseGet(running.get(subject),
+                            () -> new Series(now + random.nextLong(method.schedule().interval().toNanos())));
+                    next.put(subject, series);
+                    long late = series.late(now);
+                    if (late >= 0) {
+                        due.add(new Due(instance, state, method, series, late));
+                    }
                 }
             }
         }
         running = next;
+        // While hanging calls leave too little room, the same checks must not get it every time.
+        due.sort(Comparator.comparingLong(Due::late).reversed());
+        due.forEach(one -> start(one.instance, one.state, one.method, one.series, now));
         encrypt(own.stream().filter(instance -> headers.canEncrypt(instance.registration())).toList());
     }
 
@@ -158,19 +178,14 @@ final class Prober {
         }
     }
 
-    private void look(RegisteredInstance instance, CheckState state, CheckMethod.Call method,
-            Map<Subject, Series> next) {
+    private void start(RegisteredInstance instance, CheckState state, CheckMethod.Call method, Series series,
+            long now) {
         Subject subject = new Subject(instance.key(), state.check());
-        long now = nanoTime.getAsLong();
-        long interval = method.schedule().interval().toNanos();
-        Series known = running.get(subject);
-        Series series = known == null ? new Series(now + random.nextLong(interval)) : known;
-        next.put(subject, series);
         ServiceKey service = instance.key().service();
-        if ((ofServices.room(service) == 0 && ofNamespaces.room(service.namespace()) == 0)
-                || !series.begin(now, interval)) {
+        if (ofServices.room(service) == 0 && ofNamespaces.room(service.namespace()) == 0) {
             return;
         }
+        series.begin(now, method.schedule().interval().toNanos());
         count(service, 1);
         executor.execute(() -> {
             try {

@@ -203,6 +203,26 @@ class ProberTest {
     }
 
     @Test
+    void everyCheckGetsItsTurnWhileCallsHang() {
+        next = CheckStatus.CRITICAL;
+        for (int i = 0; i < 2 * Prober.MAX_CALLS; i++) {
+            register("i" + i, 1, 1);
+        }
+
+        for (int timeout = 0; timeout < 3; timeout++) {
+            for (int second = 0; second < 20; second++) {
+                tick();
+            }
+            while (!calls.isEmpty()) {
+                calls.remove().run();
+            }
+        }
+
+        assertThat(catalog.getService(CALLER, SERVICE).instances().stream()
+                .filter(one -> one.checks().getFirst().output().equals(said)).count()).isEqualTo(2 * Prober.MAX_CALLS);
+    }
+
+    @Test
     void takesNoResultOfAnInstanceThatIsGone() {
         register("i1", 1, 1);
         while (calls.isEmpty()) {

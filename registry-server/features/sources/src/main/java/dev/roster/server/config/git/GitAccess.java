@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /** Limits concurrent Git operations: one per namespace, a few per member, with a bounded queue. Thread-safe. */
 public final class GitAccess {
     /**
-     * Limit (Git): Repositories that a member works on at once.
+     * Limit (Git): Repositories that a member works on at once, without those that it is downloading.
      *
      * <p>Each may hold all documents of a commit in memory.
      */
@@ -33,6 +33,8 @@ public final class GitAccess {
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Condition freed = lock.newCondition();
     private final Set<NamespaceName> working = new HashSet<>();
+    /** How many of those are downloading to the disk, which needs no slot. */
+    private int downloading;
     private int waiting;
 
     /**
@@ -70,19 +72,19 @@ public final class GitAccess {
     /** Fetches a branch. The calling thread must hold the namespace's slot. */
     Branch fetch(NamespaceName namespace, GitSource source) {
         GitCredentials credentials = credentials(namespace, source);
-        return idle(() -> repositories.fetch(namespace, source.settings(), credentials));
+        return download(() -> repositories.fetch(namespace, source.settings(), credentials));
     }
 
     /** Fetches a tag or commit, if it exists. The calling thread must hold the namespace's slot. */
     Optional<Branch> fetchRevision(NamespaceName namespace, GitSource source, String label) {
         GitCredentials credentials = credentials(namespace, source);
-        return idle(() -> repositories.fetchRevision(namespace, source.settings(), credentials, label));
+        return download(() -> repositories.fetchRevision(namespace, source.settings(), credentials, label));
     }
 
     /** Finds a commit in the branch. The calling thread must hold the namespace's slot. */
     Ancestry fetchAncestry(NamespaceName namespace, GitSource source, int depth, String commit, String published) {
         GitCredentials credentials = credentials(namespace, source);
-        return idle(
+        return download(
                 () -> repositories.fetchAncestry(namespace, source.settings(), credentials, depth, commit, published));
     }
 
@@ -120,12 +122,33 @@ public final class GitAccess {
         }
     }
 
+    /** Frees the slot meanwhile, so that hanging hosts cannot take them all. The namespace stays locked. */
+    private <T> T download(Supplier<T> transfer) {
+        return idle(() -> {
+            locked(() -> downloading++);
+            try {
+                return transfer.get();
+            } finally {
+                locked(() -> {
+                    while (isFull()) {
+                        freed.awaitUninterruptibly();
+                    }
+                    downloading--;
+                });
+            }
+        });
+    }
+
+    private boolean isFull() {
+        return working.size() - downloading >= MAX_WORKING;
+    }
+
     private boolean enter(NamespaceName namespace, Duration wait) {
         lock.lock();
         try {
             waiting++;
             long left = waiting > MAX_WAITING ? 0 : wait.toNanos();
-            while (working.size() >= MAX_WORKING || working.contains(namespace)) {
+            while (isFull() || working.contains(namespace)) {
                 if (left <= 0) {
                     return false;
                 }
@@ -142,9 +165,13 @@ public final class GitAccess {
     }
 
     private void leave(NamespaceName namespace) {
+        locked(() -> working.remove(namespace));
+    }
+
+    private void locked(Runnable change) {
         lock.lock();
         try {
-            working.remove(namespace);
+            change.run();
             freed.signalAll();
         } finally {
             lock.unlock();

@@ -12,17 +12,22 @@ import dev.roster.server.config.git.Fetch.Cause;
 import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.git.jgit.Clones;
-import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.git.GitHost;
+import dev.roster.server.platform.Turns;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyRange;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class GitFetcherTest extends GitFixture {
@@ -216,26 +221,41 @@ class GitFetcherTest extends GitFixture {
     }
 
     @Test
-    void repositoriesThatAreAwayLeaveATurnToTheOthers() {
-        Member cutOff = new Member(new RemoteRules(OWN_URLS, _ -> false, List::of, PATIENCE, 1));
-        for (String name : List.of("mail", "shop", "stock")) {
-            NamespaceName away = new NamespaceName(name);
-            member.sources.set(ADMIN, away, 0, settings(host.httpUrl(), "", Edits.REFUSE), KEPT);
-            cutOff.fetcher.fetch(away, null);
+    void hangingRepositoriesDelayNoOther() throws InterruptedException {
+        Semaphore hanging = new Semaphore(0);
+        Semaphore responses = new Semaphore(0);
+        BlockingQueue<Runnable> begun = new LinkedBlockingQueue<>();
+        GitPoller poller = new GitPoller(local.store, member.access, member.fetcher, begun::add, local.clock, metrics);
+        try (ExecutorService threads = Executors.newCachedThreadPool(); GitHost silent = new GitHost()) {
+            silent.beforeAnswer(() -> {
+                hanging.release();
+                responses.acquireUninterruptibly();
+            });
+            try {
+                for (int i = 0; i < 12; i++) {
+                    member.sources.set(ADMIN, new NamespaceName("team" + i), 0,
+                            settings(silent.httpUrl(), "", Edits.REFUSE), KEPT);
+                }
+                for (int round = 0; round < 4; round++) {
+                    poller.round();
+                    assertThat(begun).hasSize(3);
+                    while (!begun.isEmpty()) {
+                        threads.execute(begun.take());
+                        assertThat(hanging.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+                    }
+                    local.pass(Turns.PATIENCE);
+                }
+                set(settings(host.httpUrl(), "", Edits.REFUSE), KEPT);
+                host.commit(Map.of("orders.yml", "a: 1"));
+
+                poller.round();
+                begun.remove().run();
+
+                assertThat(items()).containsEntry("orders", "a: 1");
+            } finally {
+                responses.release(1000);
+            }
         }
-        follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
-        host.commit(Map.of("orders.yml", "a: 2"));
-        local.pass(Duration.ofMinutes(1));
-        List<Runnable> begun = new ArrayList<>();
-        GitPoller poller = new GitPoller(local.store, member.access, member.fetcher, begun::add,
-                local.clock, metrics);
-
-        poller.round();
-        begun.getLast().run();
-        poller.round();
-
-        assertThat(items()).containsEntry("orders", "a: 2");
-        assertThat(begun).hasSize(3);
     }
 
     @Test
