@@ -105,7 +105,7 @@ class CanaryConfiguration {
 
     @Bean
     RequestHistory requestHistory(Peers peers, ClusterView cluster, InstantSource clock) {
-        return new RequestHistory(peers, reachable(cluster), clock);
+        return new RequestHistory(peers, reachable(cluster), Runtime.getRuntime().maxMemory(), clock);
     }
 
     @Bean

@@ -71,7 +71,7 @@ class DeliveryConfiguration {
 
     @Bean
     Job startsJob(InstanceStarts starts) {
-        return Job.every("instance-starts", Duration.ofMinutes(5), starts::sweep).leaderOnly();
+        return Job.every("instance-starts", Duration.ofSeconds(15), starts::sweep).leaderOnly();
     }
 
     @Bean

@@ -36,8 +36,13 @@ import org.slf4j.LoggerFactory;
  * them, and one that starts copies the past from the others. Thread-safe.
  */
 public final class RequestHistory implements NamespaceMemory {
-    /** Limit (Canaries): Memory of a member for 24 hours of requests; enough for 10,000 services of two instances. */
+    /**
+     * Limit (Canaries): Memory of a member for 24 hours of requests, which is enough for 10,000 services of two
+     * instances; or a sixteenth of the heap, if that is less.
+     */
     private static final int MAX_BYTES = 72 * 1024 * 1024;
+    /** When memory is short, services that have not reported for so long make room. They have no error rate any more. */
+    private static final Duration SILENT = Duration.ofMinutes(5);
 
     /** Longer than the time between two reports of an instance that serves requests. */
     private static final Duration SERVING = Duration.ofSeconds(12);
@@ -55,7 +60,8 @@ public final class RequestHistory implements NamespaceMemory {
     private final Set<ServiceKey> failing = new HashSet<>();
     private final Map<ServiceKey, RequestBatch> unsent = new HashMap<>();
     private final FairLimit<NamespaceName> waiting = new FairLimit<>(MAX_UNSENT);
-    private final FairLimit<NamespaceName> memory = new FairLimit<>(MAX_BYTES);
+    private final FairLimit<NamespaceName> memory;
+    private final long maxBytes;
     private final InstantSource clock;
     private final MemberQuery batches;
     private final MemberQuery pages;
@@ -67,8 +73,20 @@ public final class RequestHistory implements NamespaceMemory {
     /** What the instances of a service have reported to use within a day. */
     public record Uses(Set<ItemKey> items, Set<ServiceKey> services) {}
 
-    /** @param reachable whether a member is worth calling */
+    /** Creates a history for a large heap. */
     public RequestHistory(Peers peers, Predicate<String> reachable, InstantSource clock) {
+        this(peers, reachable, Long.MAX_VALUE, clock);
+    }
+
+    /**
+     * Creates an empty history.
+     *
+     * @param reachable whether a member is worth calling
+     * @param heap the maximum heap in bytes
+     */
+    public RequestHistory(Peers peers, Predicate<String> reachable, long heap, InstantSource clock) {
+        this.maxBytes = Math.min(MAX_BYTES, heap / 16);
+        this.memory = new FairLimit<>(maxBytes);
         this.clock = clock;
         this.copyUntil = clock.instant().plus(COPYING);
         this.batches = new MemberQuery("request-reports", peers, reachable, (request, _) -> receive(request));
@@ -170,7 +188,27 @@ public final class RequestHistory implements NamespaceMemory {
             memory.give(one.getKey().namespace(), before - (gone ? 0 : one.getValue().memoryBytes()));
             return gone;
         });
+        if (isShort()) {
+            dropSilent(now);
+        }
         failing.removeIf(key -> rate(key).filter(ErrorRate::isFailing).isEmpty());
+    }
+
+    private boolean isShort() {
+        return memory.total() > maxBytes - maxBytes / 16;
+    }
+
+    /** Names that never come back must not keep new services out for a day. The namespace with the most of them loses its oldest. */
+    private void dropSilent(long now) {
+        List<Map.Entry<ServiceKey, ServiceRequests>> silent = services.entrySet().stream()
+                .filter(one -> now - one.getValue().lastReport() > SILENT.toMillis()).map(Map.Entry::copyOf)
+                .sorted(Comparator.comparingLong(one -> one.getValue().lastReport()))
+                .collect(Collectors.groupingBy(one -> one.getKey().namespace())).values().stream()
+                .max(Comparator.comparingInt(List::size)).orElse(List.of());
+        for (int i = 0; i < silent.size() && isShort(); i++) {
+            services.remove(silent.get(i).getKey());
+            memory.give(silent.get(i).getKey().namespace(), silent.get(i).getValue().memoryBytes());
+        }
     }
 
     /** Returns whether it is done. One member's history is enough if the others keep not responding. */

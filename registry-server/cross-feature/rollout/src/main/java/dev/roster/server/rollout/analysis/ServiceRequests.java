@@ -77,6 +77,10 @@ final class ServiceRequests {
         return served.hasRecoveredSince(time);
     }
 
+    long lastReport() {
+        return lastReport;
+    }
+
     List<String> uses() {
         return List.copyOf(lastUses.keySet());
     }

@@ -6,9 +6,12 @@ import dev.roster.api.canary.CallReportRequest;
 import dev.roster.api.canary.CallReportRequest.CallCountRequest;
 import dev.roster.api.canary.CallSummary;
 import dev.roster.api.rollout.RequestReportRequest;
+import dev.roster.server.cluster.NoPeers;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
+import dev.roster.server.rollout.analysis.CallCounts;
+import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.security.Role;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +55,26 @@ class RequestHistoryTest extends TwoMembers {
 
         assertThat(requests(newB)).isEqualTo(3200);
         assertThat(onset(newB)).isEqualTo(broken);
+    }
+
+    @Test
+    void silentServicesMakeRoomForNewOnes() {
+        RequestHistory small = new RequestHistory(new NoPeers(), _ -> true, 16 << 20, local.clock);
+        CallCounts counts = CallCounts.of("", 0, 0, 0, List.of(10));
+        for (int i = 0; i < 1000; i++) {
+            small.called(WEB, new ServiceKey(SHOP, new ServiceName("preview-" + i)), counts);
+            small.send();
+        }
+        small.called(WEB, ORDERS, counts);
+        small.send();
+        assertThat(small.rate(ORDERS)).as("while it is full").isEmpty();
+
+        local.pass(Duration.ofMinutes(6));
+        small.maintain();
+        small.called(WEB, ORDERS, counts);
+        small.send();
+
+        assertThat(small.rate(ORDERS)).isPresent();
     }
 
     @Test

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * last one at which it was confirmed. Thread-safe.
  */
 final class PreparedResponse {
+    /** This object, its query and its cache entry, which are more than the response for a service without instances. */
+    private static final int ENTRY_BYTES = 400;
 
     /** Smaller responses fit into a packet or two, and are not worth compressing. */
     private static final int MIN_COMPRESSED_BYTES = 2048;
@@ -85,7 +87,7 @@ final class PreparedResponse {
 
     /** Returns its memory use, including the compressed form: at most a tenth, for JSON this repetitive. */
     int weight() {
-        return json.length + json.length / 8;
+        return ENTRY_BYTES + json.length + json.length / 8;
     }
 
     private static byte[] compress(byte[] plain) {

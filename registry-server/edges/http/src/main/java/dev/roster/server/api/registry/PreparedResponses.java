@@ -12,6 +12,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -47,6 +48,7 @@ final class PreparedResponses implements NamespaceMemory {
             .weigher((LookupQuery _, PreparedResponse answer) -> answer.weight()).softValues().build();
     private final Counter encoded;
     private final Counter shared;
+    private final AtomicLong sweptAt = new AtomicLong();
 
     PreparedResponses(Discovery discovery, JsonMapper json, InstantSource clock, MeterRegistry meters) {
         this.discovery = discovery;
@@ -77,9 +79,21 @@ final class PreparedResponses implements NamespaceMemory {
      */
     PreparedResponse get(Caller caller, LookupQuery question, Supplier<Fresh> read) {
         PreparedResponse known = find(caller, question);
-        return known != null
-                ? known
-                : answers.asMap().compute(question, (_, present) -> renewed(caller, question, present, read));
+        if (known != null) {
+            return known;
+        }
+        PreparedResponse renewed = answers.asMap().compute(question,
+                (_, present) -> renewed(caller, question, present, read));
+        dropOld(renewed.madeAt());
+        return renewed;
+    }
+
+    /** A response that is too old is never served again, and only the same query would replace it. */
+    private void dropOld(long revision) {
+        long last = sweptAt.get();
+        if (revision - last > MAX_AGE && sweptAt.compareAndSet(last, revision)) {
+            answers.asMap().values().removeIf(answer -> !isYoung(answer, revision));
+        }
     }
 
     /** Returns the cached response if it is still valid, else null. */

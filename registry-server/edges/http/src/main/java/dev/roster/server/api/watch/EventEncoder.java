@@ -50,6 +50,8 @@ final class EventEncoder {
     /** Size of the cache of encoded changes: a second or two of changes in a large cluster. */
     private static final long MAX_KEPT_BYTES = 16L * 1024 * 1024;
 
+    /** A cache entry with the key of a change to one instance, which is more than the event of its removal. */
+    private static final int ENTRY_BYTES = 400;
     /** Maximum key bytes per change (values are bounded by the command). Escaped, they fit a line of the client. */
     private static final long MAX_KEY_BYTES = 8L * 1024 * 1024;
 
@@ -84,7 +86,7 @@ final class EventEncoder {
 
         /** The names of keys take about as much here as in the event. */
         int weight(byte[] event) {
-            return keys.isEmpty() ? event.length : 2 * event.length;
+            return ENTRY_BYTES + (keys.isEmpty() ? event.length : 2 * event.length);
         }
     }
 

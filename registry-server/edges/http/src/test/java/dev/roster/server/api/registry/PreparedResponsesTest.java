@@ -158,6 +158,18 @@ class PreparedResponsesTest {
     }
 
     @Test
+    void dropsResponsesThatAreTooOldToBeServed() {
+        answers.get(CALLER, new LookupQuery(service("gone"), Selection.ALL, false),
+                () -> new Fresh(local.revision(), "t", null, Map.of()));
+        register(ORDERS, "a");
+        touch(10_001);
+
+        int weight = lookUp().weight();
+
+        assertThat(meters.get("roster.registry.answers.kept").gauge().value()).isEqualTo(weight);
+    }
+
+    @Test
     void encodesAnewWhenItsTimeIsOver() {
         register(ORDERS, "a");
         Instant end = local.clock.instant().plusSeconds(10);

@@ -50,7 +50,9 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,7 +97,11 @@ public final class DeliveryReports implements NamespaceMemory {
      * @param at when it came last
      * @param since per item, since when its report has been unchanged
      */
-    private record Kept(Reporter reporter, ReportSender sender, ClientReport report, Instant at, List<Instant> since) {}
+    private record Kept(Reporter reporter, ReportSender sender, ClientReport report, Instant at, List<Instant> since) {
+        List<ItemKey> items() {
+            return report.items().stream().map(item -> new ItemKey(report.namespace(), item.item())).toList();
+        }
+    }
 
     private final Store store;
     private final String self;
@@ -115,9 +121,7 @@ public final class DeliveryReports implements NamespaceMemory {
     private FairLimit<String> ofSecond = new FairLimit<>(MAX_REPORTS_PER_SECOND);
     private volatile @Nullable DeliveryObserver observer;
 
-    /** Items whose reports may have changed since they were last shared. Guarded by {@link #reports}. */
-    private final Set<ItemKey> changed = new LinkedHashSet<>();
-
+    final ChangedItems changed = new ChangedItems();
     /** Versions that applications have rejected, until they are marked. Guarded by {@link #reports}. */
     private final Map<ItemKey, Long> rejected = new HashMap<>();
 
@@ -376,24 +380,13 @@ public final class DeliveryReports implements NamespaceMemory {
         }
     }
 
-    /** Removes and returns items whose reports have changed. */
-    Set<ItemKey> takeChanged(int limit) {
-        Set<ItemKey> taken = new LinkedHashSet<>();
+    /** Drops expired reports, and the changes of items that have no report and are not shared. */
+    void expire(Set<ItemKey> shared) {
         synchronized (reports) {
             dropOld(clock.instant());
-            Iterator<ItemKey> all = changed.iterator();
-            while (taken.size() < limit && all.hasNext()) {
-                taken.add(all.next());
-                all.remove();
-            }
-        }
-        return taken;
-    }
-
-    /** Marks items as changed again, so that they are shared later. */
-    void markChanged(Set<ItemKey> items) {
-        synchronized (reports) {
-            changed.addAll(items);
+            changed.prune(() -> Stream
+                    .concat(shared.stream(), reports.values().stream().flatMap(kept -> kept.items().stream()))
+                    .collect(Collectors.toSet()));
         }
     }
 
@@ -472,7 +465,7 @@ public final class DeliveryReports implements NamespaceMemory {
         synchronized (reports) {
             List.copyOf(byNamespace.getOrDefault(namespace, Map.of()).keySet())
                     .forEach(one -> forget(reports.remove(one)));
-            changed.removeIf(item -> item.namespace().equals(namespace));
+            changed.forget(namespace);
         }
     }
 
@@ -492,7 +485,7 @@ public final class DeliveryReports implements NamespaceMemory {
     }
 
     private void change(Kept kept) {
-        kept.report.items().forEach(item -> changed.add(new ItemKey(kept.report.namespace(), item.item())));
+        changed.add(kept.items());
     }
 
     /** Compares by position: clients report items in a stable order, and a moved item counts as just changed. */

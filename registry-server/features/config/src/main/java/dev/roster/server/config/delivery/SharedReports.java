@@ -94,6 +94,7 @@ public final class SharedReports implements AutoCloseable {
 
     /** Writes the summaries that have changed since the last call. */
     public void tick() {
+        reports.expire(told.keySet());
         if (alone.getAsBoolean()) {
             return;
         }
@@ -118,10 +119,10 @@ public final class SharedReports implements AutoCloseable {
     private void tell() {
         // A rotation outdates clients that report nothing new.
         ToLongFunction<ItemKey> rotations = reports.rotations();
-        reports.markChanged(told.entrySet().stream()
+        reports.changed.add(told.entrySet().stream()
                 .filter(one -> one.getValue().rotatedAt() != rotations.applyAsLong(one.getKey())).map(Map.Entry::getKey)
                 .collect(Collectors.toSet()));
-        Set<ItemKey> changed = reports.takeChanged(MAX_ITEMS_OF_A_ROUND);
+        Set<ItemKey> changed = reports.changed.take(MAX_ITEMS_OF_A_ROUND);
         // A gray release depends on the health of its clients, which a crashed one does not report.
         ReadView view = store.view();
         told.keySet().stream().filter(item -> view.find(GrayMark.of(item)).isPresent()).forEach(changed::add);
@@ -135,7 +136,7 @@ public final class SharedReports implements AutoCloseable {
         } finally {
             if (!done) {
                 // The write's outcome may be unknown: rewrite everything under a new lease. The old one expires.
-                reports.markChanged(changed);
+                reports.changed.add(changed);
                 forget();
             }
         }
@@ -162,7 +163,7 @@ public final class SharedReports implements AutoCloseable {
             }
             if (next.size() == Txn.MAX_OPERATIONS / Encoded.KEYS
                     || (bytes > 0 && bytes + value.size() > MAX_BYTES_OF_A_ROUND)) {
-                reports.markChanged(Set.of(item));
+                reports.changed.add(Set.of(item));
                 continue;
             }
             bytes += value.size();
@@ -209,7 +210,7 @@ public final class SharedReports implements AutoCloseable {
 
     private void forget() {
         lease = LeaseId.NONE;
-        reports.markChanged(Set.copyOf(told.keySet()));
+        reports.changed.add(Set.copyOf(told.keySet()));
         told.clear();
     }
 

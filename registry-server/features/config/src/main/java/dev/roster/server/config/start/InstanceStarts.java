@@ -33,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,11 +50,16 @@ public final class InstanceStarts {
     /** Limit (Configuration): Sets of versions kept for an application, with all its profiles. */
     static final int MAX_OF_APPLICATION = 300;
 
+    /** Limit (Configuration): Sets of versions and failed starts kept for all applications; the least recently reported go first. */
+    static final int MAX_RECORDS = 20_000;
+    private static final KeyRange SETS = KeyRange.prefix(StartRecord.PREFIX);
+    private static final Duration BETWEEN_SWEEPS = Duration.ofMinutes(5);
     private static final Duration RENEWAL = Duration.ofMinutes(30);
     private static final Duration FAILURE_SHOWN = Duration.ofDays(7);
 
     private final Store store;
     private final InstantSource clock;
+    private Instant sweptAt = Instant.EPOCH;
 
     /**
      * What an instance can fall back on. Both sets have only the items that it has asked about.
@@ -217,16 +224,27 @@ public final class InstanceStarts {
                 .map(StartRecord::read).toList();
     }
 
-    /** Deletes the records that no longer count. Call it now and then, on the leader. */
+    /** Deletes the records that no longer count, and those beyond the limit. Call it every few seconds, from one thread of the leader. */
     public void sweep() {
         ReadView view = store.view();
-        Stream<KeyValue> failures = view.read(FailedStart.ALL, Integer.MAX_VALUE).keys().stream().filter(stored -> {
-            FailedStart failed = FailedStart.read(stored);
-            return !isWithin(failed.at(), failed.isOpen(view) ? FAILURE_SHOWN : HOLD);
-        });
-        Stream<KeyValue> sets = view.read(KeyRange.prefix(StartRecord.PREFIX), Integer.MAX_VALUE).keys().stream()
-                .filter(stored -> !isWithin(StartRecord.read(stored).at(), LIFETIME));
-        commit(Stream.concat(failures, sets).limit(Txn.MAX_OPERATIONS).map(InstanceStarts::deletion).toList());
+        if (isWithin(sweptAt, BETWEEN_SWEEPS) && view.count(SETS) + view.count(FailedStart.ALL) <= MAX_RECORDS) {
+            return;
+        }
+        Map<Boolean, List<KeyValue>> current = Stream.of(FailedStart.ALL, SETS)
+                .flatMap(range -> view.read(range, Integer.MAX_VALUE).keys().stream())
+                .collect(Collectors.partitioningBy(stored -> isCurrent(view, stored)));
+        Stream.concat(current.getOrDefault(false, List.of()).stream(), current.getOrDefault(true, List.of()).stream()
+                .sorted(Comparator.comparing(KeyValue::modified).reversed()).skip(MAX_RECORDS))
+                .map(InstanceStarts::deletion).gather(Gatherers.windowFixed(Txn.MAX_OPERATIONS)).forEach(this::commit);
+        sweptAt = clock.instant();
+    }
+
+    private boolean isCurrent(ReadView view, KeyValue stored) {
+        if (SETS.contains(stored.key())) {
+            return isWithin(StartRecord.read(stored).at(), LIFETIME);
+        }
+        FailedStart failed = FailedStart.read(stored);
+        return isWithin(failed.at(), failed.isOpen(view) ? FAILURE_SHOWN : HOLD);
     }
 
     private static Operation deletion(KeyValue stored) {

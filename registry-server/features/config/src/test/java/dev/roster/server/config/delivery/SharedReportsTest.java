@@ -110,6 +110,21 @@ class SharedReportsTest {
     }
 
     @Test
+    void aSingleMemberForgetsTheItemsOfExpiredReports() {
+        Member alone = new Member("alone", true);
+        for (int i = 0; i < 2000; i++) {
+            alone.reports.add(APPLICATION, new ClientReport(NamespaceName.DEFAULT, new ClientName("c" + i), "orders",
+                    true, List.of(new ItemReport(new ItemName("item" + i), 0, 0, List.of()))));
+        }
+        local.pass(DeliveryReports.LIFETIME.plusSeconds(1));
+        alone.report("a", 1, 1);
+
+        alone.shared.tick();
+
+        assertThat(alone.reports.changed.take(2)).containsExactly(ORDERS);
+    }
+
+    @Test
     void everyMemberAnswersForAll() {
         one.report("a", 1, 1);
         one.report("b", 1, 0, ERROR);

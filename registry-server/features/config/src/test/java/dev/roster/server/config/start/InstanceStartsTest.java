@@ -24,7 +24,9 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -32,6 +34,8 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +84,27 @@ class InstanceStartsTest {
         assertThat(advice("next", 4)).containsExactly(3L, 3L);
         assertThat(advice("new", 3)).as("needs none").containsExactly(-1L, 3L);
         assertThat(starts.advise(ADMIN, new Setup(ORDERS, List.of("us"), "old", Map.of(ITEM, 4L))).running()).isEmpty();
+    }
+
+    @Test
+    void sweepsWhatIsBeyondTheLimitAndAllThatHasExpired() {
+        publish("a=1");
+        starts.sweep();
+        IntStream.range(0, InstanceStarts.MAX_RECORDS + 2000).mapToObj(i -> {
+            Setup other = new Setup(new ApplicationName(NamespaceName.DEFAULT, "a" + i), List.of(), "b", Map.of());
+            return (Operation) new Operation.PutKey(StartRecord.key(other),
+                    new StartRecord(other, Outcome.STARTED, local.clock.instant()).write());
+        }).gather(Gatherers.windowFixed(500))
+                .forEach(some -> local.store.commit(new Txn(List.of(), some, List.of())).join());
+        starts.report(ADMIN, setup("b", 1), Outcome.STARTED);
+
+        starts.sweep();
+        assertThat(local.store.view().count(KeyRange.prefix(StartRecord.PREFIX))).isEqualTo(InstanceStarts.MAX_RECORDS);
+        assertThat(advice("b", 1)).containsExactly(-1L, 1L);
+
+        local.pass(InstanceStarts.LIFETIME);
+        starts.sweep();
+        assertThat(local.store.view().count(KeyRange.prefix(StartRecord.PREFIX))).isZero();
     }
 
     @Test
