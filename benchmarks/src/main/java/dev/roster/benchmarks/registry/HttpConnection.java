@@ -41,7 +41,15 @@ final class HttpConnection implements Closeable {
     private int end;
 
     HttpConnection(int port, Refusals refusals) throws IOException {
+        this(null, port, refusals);
+    }
+
+    /** Connects from a local address; null lets the system choose. */
+    HttpConnection(@Nullable InetAddress from, int port, Refusals refusals) throws IOException {
         this.refusals = refusals;
+        if (from != null) {
+            socket.bind(new InetSocketAddress(from, 0));
+        }
         socket.setTcpNoDelay(true);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         in = socket.getInputStream();
@@ -84,6 +92,14 @@ final class HttpConnection implements Closeable {
     }
 
     private void exchange(byte[] request, @Nullable ByteArrayOutputStream body) throws IOException {
+        String head = open(request);
+        if (status(head) != NO_CONTENT) {
+            readBody(head, body);
+        }
+    }
+
+    /** Sends a request and returns the head of its successful response. The body, such as a stream, stays unread. */
+    String open(byte[] request) throws IOException {
         String head = send(request);
         int status = status(head);
         while (status == UNAVAILABLE) {
@@ -97,9 +113,7 @@ final class HttpConnection implements Closeable {
         if (status < SUCCESS || status >= FAILURE) {
             throw new IOException(new String(request, StandardCharsets.UTF_8) + "\nwas answered\n" + head);
         }
-        if (status != NO_CONTENT) {
-            readBody(head, body);
-        }
+        return head;
     }
 
     private String send(byte[] request) throws IOException {

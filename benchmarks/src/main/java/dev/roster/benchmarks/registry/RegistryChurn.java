@@ -28,6 +28,9 @@ import java.util.stream.Collectors;
  * and with {@code watchers} those without Roster's lookups),
  * directory (a temporary one). {@code 5000 300 1 60} takes five minutes, nearly all
  * of which is warming up.
+ *
+ * <p>With the arguments {@code pods}, a number (500,000) and a directory for the results (the working directory), it measures
+ * {@linkplain PodChurn the heap under pods that never repeat} instead.
  */
 public final class RegistryChurn {
 
@@ -46,6 +49,13 @@ public final class RegistryChurn {
 
     /** Runs the benchmark and prints a table. */
     public static void main(String[] args) throws Exception {
+        if (args.length > 0 && args[0].equals("pods")) {
+            try (WorkDirectory work = WorkDirectory.of(args, 3, "pod-churn")) {
+                PodChurn.measure(args.length > 1 ? Integer.parseInt(args[1]) : 500_000, work.path(),
+                        Path.of(args.length > 2 ? args[2] : "."), System.out);
+            }
+            System.exit(0);
+        }
         int instances = args.length > 0 ? Integer.parseInt(args[0]) : 100_000;
         int services = args.length > 1 ? Integer.parseInt(args[1]) : 5000;
         long seconds = args.length > 2 ? Long.parseLong(args[2]) : 3;

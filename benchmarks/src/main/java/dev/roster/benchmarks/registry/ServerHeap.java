@@ -17,18 +17,22 @@ public final class ServerHeap {
     public static long largest(List<ProcessHandle> processes) throws IOException {
         long most = 0;
         for (ProcessHandle process : processes) {
-            most = Math.max(most, bytes(process));
+            most = Math.max(most, bytes(histogram(process)));
         }
         return most;
     }
 
-    private static long bytes(ProcessHandle process) throws IOException {
+    static List<String> histogram(ProcessHandle process) throws IOException {
         Process counter = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
                 Long.toString(process.pid()), "GC.class_histogram").redirectErrorStream(true).start();
         try (var lines = counter.inputReader(StandardCharsets.UTF_8)) {
-            return lines.lines().filter(line -> line.startsWith(TOTAL))
-                    .map(line -> Long.parseLong(line.split("\\s+", -1)[BYTES_COLUMN])).reduce((_, last) -> last)
-                    .orElseThrow(() -> new IOException("no count of objects of process " + process.pid()));
+            return lines.lines().toList();
         }
+    }
+
+    static long bytes(List<String> histogram) throws IOException {
+        return histogram.stream().filter(line -> line.startsWith(TOTAL))
+                .map(line -> Long.parseLong(line.split("\\s+", -1)[BYTES_COLUMN])).reduce((_, last) -> last)
+                .orElseThrow(() -> new IOException("no count of objects: " + histogram));
     }
 }
