@@ -109,7 +109,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void onlyTheFormatsOfConfigurationKnowParsers() {
         check(classes().that().resideInAPackage(in("config.format")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("config.format"), "org.yaml.snakeyaml..", "tools.jackson.core..",
-                        "javax.xml.stream.."))
+                        "javax.xml.stream..", "com.github.benmanes.caffeine.."))
                 .because("what a document may contain is a question of its own, and parsers come and go"));
     }
 

@@ -13,7 +13,6 @@ import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.changeset.WorkingCopies;
 import dev.roster.server.config.effective.ConfigEnvironments;
-import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.effective.Labels;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.secret.SecretVault;
@@ -136,11 +135,11 @@ class ProtocolFeatureConfiguration {
 
     @Bean
     @ConditionalOnProtocol(Protocol.CONFIG)
-    ConfigEnvironments configEnvironments(Store store, EffectiveConfigs effective, ConfigSecrets secrets,
+    ConfigEnvironments configEnvironments(Store store, ConfigSecrets secrets,
             ConfigProperties properties, Optional<ConfigEnvironments.Decryption> key, GitRevisions revisions) {
         Labels labels = new Labels(new NamespaceName(properties.namespace()), properties.namespacesByLabel(),
                 revisions);
-        return new ConfigEnvironments(store, effective, secrets, labels, key.orElse(null));
+        return new ConfigEnvironments(store, secrets, labels, key.orElse(null));
     }
 
     @Bean

@@ -232,7 +232,7 @@ public final class Promotion {
             // Validate with the masks first: secrets can be located only in a well-formed document.
             Publication masked = new Publication(format, offer.content(), null);
             CopyGuard.Copy copy = guard
-                    .copy(item, new ItemUndo.Text(format, LocalSecrets.fill(format, masked.content(), local)))
+                    .copy(item, new ItemUndo.Text(format, LocalSecrets.fill(format, masked.content(), local)), Set.of())
                     .orElseThrow(() -> new HeldException(
                             "The secrets that it has here cannot be kept in it. Publish the document here by hand."));
             if (copy.text().equals(ItemUndo.Text.of(local))) {

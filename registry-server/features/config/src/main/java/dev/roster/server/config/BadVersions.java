@@ -74,7 +74,7 @@ public final class BadVersions {
             Reason reason = view.find(key(item, version))
                     .map(stored -> new ValueReader(stored.value(), FORMAT).choice("reason", Reason.class))
                     .orElse(rolledBack ? Reason.UNDONE : null);
-            Optional<String> revived = config.findVersion(item, version).filter(_ -> reason != null)
+            Optional<String> revived = Optional.ofNullable(reason).flatMap(_ -> config.findVersion(item, version))
                     .flatMap(bad -> revived(new ItemHistory(config, item).before(version).release(), bad, current,
                             next));
             if (reason != null && revived.isPresent()) {

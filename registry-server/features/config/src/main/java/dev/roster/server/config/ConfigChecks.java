@@ -242,8 +242,7 @@ public final class ConfigChecks {
     public Optional<CheckFinding> firstWrongType(Caller caller, NamespaceName namespace, String application,
             DocumentFormat format, String content) {
         return readsMetadata(caller, namespace).test(application)
-                ? of(store.view()).findingsFor(namespace, application, format, content).stream()
-                        .filter(one -> one.kind() == CheckFinding.Kind.WRONG_TYPE).findFirst()
+                ? of(store.view()).firstWrongType(namespace, application, format, content)
                 : Optional.empty();
     }
 

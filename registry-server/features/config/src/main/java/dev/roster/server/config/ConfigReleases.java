@@ -239,12 +239,18 @@ public final class ConfigReleases {
 
     /** Returns what {@link #commit} would publish, and rejects what it would reject. Changes nothing. */
     public List<Release> preview(ReadView view, Function<ReadView, ChangePlan> planner) {
-        return preview(view, planner.apply(view), true);
+        return preview(view, rules.previewing().decide(view, planner.apply(view)), true);
+    }
+
+    /** Does the same in the view of a {@link #judge}, without checking again the changes that it has passed. */
+    public List<Release> preview(WriteRules.Judge judge, ChangePlan plan) {
+        return preview(judge.view, rules.previewing().decide(judge, plan), true);
     }
 
     /** Returns what changes would publish once they are approved. Git need not be reachable to ask for a review. */
     public List<Release> previewApproved(Caller caller, ReadView view, List<ItemChange> changes) {
-        return preview(view, ChangePlan.of(caller, changes).exempt(Exemption.APPROVED), false);
+        return preview(view, rules.previewing().decide(view, ChangePlan.of(caller, changes).exempt(Exemption.APPROVED)),
+                false);
     }
 
     /** Returns what one change would publish once it is approved, with what it would keep. */
@@ -257,8 +263,7 @@ public final class ConfigReleases {
                 view.revision());
     }
 
-    private List<Release> preview(ReadView view, ChangePlan plan, boolean now) {
-        Proposal proposal = rules.previewing().decide(view, plan);
+    private List<Release> preview(ReadView view, Proposal proposal, boolean now) {
         if (pushesToGit(view, proposal)) {
             upstream.check(view, proposal.versions(), now);
         }

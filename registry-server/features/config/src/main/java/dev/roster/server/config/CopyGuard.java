@@ -8,6 +8,7 @@ import dev.roster.server.config.edit.SettingsText;
 import dev.roster.server.config.edit.SettingsText.Slot;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.secret.SecretText;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
@@ -35,6 +37,11 @@ public final class CopyGuard {
     /** Begins Roster's encrypted values, and those of Spring Cloud Config. */
     private static final String ENCRYPTED = "{cipher}";
     private static final ItemName SHARED = new ItemName("application");
+
+    private static final ParseCache.Reader<Set<String>> SECRETS = new ParseCache.Reader<>(
+            (format, content) -> Set.copyOf(names(settings(new Text(format, content)).values(),
+                    value -> hasInlineSecrets(value) || ReferenceMarker.begins(value))),
+            names -> names.stream().mapToLong(ParseCache::bytes).sum());
 
     private final ConfigView view;
     private final Map<ItemKey, Set<String>> secretsByItem = new HashMap<>();
@@ -120,7 +127,7 @@ public final class CopyGuard {
 
     /** Returns the rule for promoting a whole item, which also leaves out the source's inline secrets. */
     public Rule forItem(ItemKey target, Collection<Setting> source) {
-        return new Rule(secretsFor(target, source), names(source, CopyGuard::hasInlineSecrets));
+        return new Rule(secretsFor(target, () -> source, Set.of()), names(source, CopyGuard::hasInlineSecrets));
     }
 
     /** Returns the rule for promoting all differences of an application that loads the given items. */
@@ -132,18 +139,19 @@ public final class CopyGuard {
     /**
      * Applies the rule to a document whose secrets may be added to the target.
      *
+     * @param selected the source's encrypted secrets that count as marked
      * @return empty if the target's secrets cannot be kept in it
      */
-    public Optional<Copy> copy(ItemKey target, Text source) {
+    public Optional<Copy> copy(ItemKey target, Text source, Set<String> selected) {
         if (!concerns(target)) {
             return Optional.of(new Copy(source, List.of()));
         }
         Text present = view.findRelease(target).map(Text::of).orElse(new Text(DocumentFormat.PROPERTIES, ""));
-        Map<String, Setting> ours = settings(source);
-        Rule rule = new Rule(secretsFor(target, ours.values()), Set.of());
+        Rule rule = new Rule(secretsFor(target, () -> settings(source).values(), selected), Set.of());
         try {
             return Optional.of(merge(source, present, rule));
         } catch (PropertyEditException e) {
+            Map<String, Setting> ours = settings(source);
             Map<String, Setting> theirs = settings(present);
             boolean keepsAll = hasSecretsOf(present.content(), source.content())
                     && Stream.concat(ours.keySet().stream(), theirs.keySet().stream())
@@ -158,14 +166,18 @@ public final class CopyGuard {
         SettingsText theirs = target.settings();
         List<Slot> kept = ours.differences(theirs).stream().filter(slot -> rule.keeps(ours.get(slot), theirs.get(slot)))
                 .toList();
-        return new Copy(new Text(source.format(), ours.with(theirs, kept).content()),
+        return new Copy(new Text(source.format(), ours.contentWith(theirs, kept)),
                 kept.stream().map(slot -> theirs.nameOf(slot, ours)).toList());
     }
 
     /** An item may override another item's secret by a reference, or by a secret that the caller has selected. */
-    private Set<String> secretsFor(ItemKey target, Collection<Setting> source) {
+    private Set<String> secretsFor(ItemKey target, Supplier<Collection<Setting>> source, Set<String> selected) {
         Set<String> secrets = inherited(target);
-        secrets.removeAll(names(source, value -> ReferenceMarker.begins(value) || value.startsWith(SecretText.MARK)));
+        if (!secrets.isEmpty()) {
+            secrets.removeAll(
+                    names(source.get(), value -> ReferenceMarker.begins(value) || value.startsWith(SecretText.MARK)
+                            || selected.contains(value)));
+        }
         secrets.addAll(secretsOf(target));
         return secrets;
     }
@@ -179,8 +191,7 @@ public final class CopyGuard {
     private Set<String> secretsOf(ItemKey item) {
         return secretsByItem.computeIfAbsent(item,
                 _ -> view.findRelease(item).filter(release -> hasSecrets(release.content()))
-                        .map(release -> names(settings(new Text(release.entry().format(), release.content())).values(),
-                                value -> hasInlineSecrets(value) || ReferenceMarker.begins(value)))
+                        .map(release -> SECRETS.read(release.entry().format(), release.content()))
                         .orElse(Set.of()));
     }
 
@@ -190,7 +201,12 @@ public final class CopyGuard {
     }
 
     private static Set<String> names(Collection<Setting> settings, Predicate<String> wanted) {
-        return settings.stream().filter(one -> one.values().stream().anyMatch(value -> wanted.test(value.value())))
-                .map(one -> Setting.identity(one.name())).collect(Collectors.toSet());
+        Set<String> names = new HashSet<>();
+        settings.forEach(setting -> setting.values().forEach(one -> {
+            if (wanted.test(one.value())) {
+                names.add(Setting.identity(setting.name()));
+            }
+        }));
+        return names;
     }
 }

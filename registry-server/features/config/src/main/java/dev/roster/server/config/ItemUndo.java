@@ -7,6 +7,7 @@ import dev.roster.server.config.edit.PropertyEdits;
 import dev.roster.server.config.edit.SettingsText;
 import dev.roster.server.config.edit.SettingsText.Slot;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.platform.Sha256;
 import java.util.ArrayList;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /** Works out the text of an undo or a rollback, which keeps stopped flags and current secrets.
  * Secrets are never decrypted, so nothing can be learned about them. Not thread-safe. */
 public final class ItemUndo {
+
+    private static final ParseCache.Reader<List<Slot>> SECRETS = new ParseCache.Reader<>(ItemUndo::findSecrets,
+            slots -> slots.stream().mapToLong(slot -> 200 + ParseCache.bytes(slot.identity())).sum());
 
     private final ItemKey item;
     private final boolean hasReferences;
@@ -171,8 +175,12 @@ public final class ItemUndo {
     }
 
     private static List<Slot> secretsOf(Text version) {
+        return SecretText.hasToken(version.content) ? SECRETS.read(version.format, version.content) : List.of();
+    }
+
+    private static List<Slot> findSecrets(DocumentFormat format, String content) {
         try {
-            return SecretText.hasToken(version.content) ? version.settings().secrets() : List.of();
+            return new SettingsText(format, content).secrets();
         } catch (PropertyEditException e) {
             // Such a version has no properties to take a secret from.
             return List.of();
@@ -198,7 +206,7 @@ public final class ItemUndo {
             }
             Optional<Text> result = secrets.isEmpty()
                     ? Optional.of(earlier)
-                    : Optional.of(new Text(earlier.format, old.with(now, staying).content())).filter(valid);
+                    : Optional.of(new Text(earlier.format, old.contentWith(now, staying))).filter(valid);
             result.ifPresentOrElse(_ -> {
                 secrets.forEach(slot -> (now.differsBesideSecrets(old, slot) ? conflicts : kept)
                         .add(note(Reason.SECRET, slot, now, old)));

@@ -2,6 +2,7 @@ package dev.roster.server.config;
 
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.spring.SpringDocuments;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,11 @@ public record Release(ItemKey item, ReleaseEntry entry, String content, @Nullabl
     /** Returns a suffix for tags and cache keys that changes with each rotation. */
     public String rotationSuffix() {
         return rotation() == 0 ? "" : "-" + rotation();
+    }
+
+    /** Returns the document as Spring Boot reads it. */
+    public SpringDocuments documents() {
+        return SpringDocuments.load(entry.format(), content);
     }
 
     /** Returns the document with a mask in place of each secret and reference. */

@@ -2,6 +2,7 @@ package dev.roster.server.config;
 
 import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
@@ -35,7 +36,7 @@ final class ReleaseRecord {
         ReleaseEntry entry = fields(reader, stored);
         String content = reader.text("content");
         reader.end();
-        return new Release(item, entry, content);
+        return new Release(item, entry, ParseCache.stored(content));
     }
 
     /** A version keeps the revision that created it, even after its secrets are re-encrypted. */

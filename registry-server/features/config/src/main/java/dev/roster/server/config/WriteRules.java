@@ -16,7 +16,9 @@ import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -81,10 +83,15 @@ public final class WriteRules {
      * @throws ConfigException if it is rejected
      */
     Proposal decide(ReadView view, ChangePlan plan) {
+        return decide(new Judge(view, plan.actor(), plan.exemption() != Exemption.GIT_COMMIT), plan);
+    }
+
+    /** Decides a plan of the judge's caller, without checking again what the judge has allowed. */
+    Proposal decide(Judge judge, ChangePlan plan) {
+        ReadView view = judge.view;
         List<NamespaceName> namespaces = plan.changes().stream().map(change -> change.item().namespace()).distinct()
                 .toList();
         Emergency emergency = review(view, plan, namespaces);
-        Judge judge = new Judge(view, plan.actor(), plan.exemption() != Exemption.GIT_COMMIT);
         DefaultPlan rollout = planned == null ? null : new DefaultPlan(view, plan, planned, judge.now);
         List<ChangeDecision> decisions = plan.changes().stream()
                 .map(change -> judge.decide(change, plan.author(), rollout))
@@ -175,11 +182,13 @@ public final class WriteRules {
     /** Applies the rules that concern one item. Not thread-safe. */
     public final class Judge {
 
-        private final ReadView view;
+        final ReadView view;
         private final Predicate<NamespaceName> readsSecrets;
         private final boolean keepsSecrets;
         private final DocumentChecks checks;
         private final ReferenceRules references;
+        /** The changes that {@link #require} has passed, as they would be stored. */
+        private final Map<ItemChange, ItemChange> passed = new HashMap<>();
 
         /** One time for all changes, so that a restore to a time never splits them. */
         private final Instant now = clock.instant();
@@ -194,7 +203,9 @@ public final class WriteRules {
 
         /** Rejects a change as any plan with it would be rejected. */
         public void require(ItemChange change) {
-            var _ = decide(change, "", null);
+            ItemChange allowed = allowed(change);
+            var _ = ChangeDecision.of(view, allowed, "", now, vault, references, null);
+            passed.put(change, allowed);
         }
 
         /**
@@ -231,7 +242,13 @@ public final class WriteRules {
         }
 
         private ChangeDecision decide(ItemChange change, String author, @Nullable DefaultPlan rollout) {
-            ItemChange allowed = switch (change) {
+            ItemChange known = passed.isEmpty() ? null : passed.get(change);
+            return ChangeDecision.of(view, known == null ? allowed(change) : known, author, now, vault, references,
+                    rollout);
+        }
+
+        private ItemChange allowed(ItemChange change) {
+            return switch (change) {
                 case ItemChange.Publish(var item, var document, var expected) ->
                     new ItemChange.Publish(item, allowed(item, document), expected);
                 case ItemChange.Stage(var item, var expected, var document) ->
@@ -240,7 +257,6 @@ public final class WriteRules {
                     new ItemChange.Repair(item, repaired(item, document), expected);
                 case ItemChange.RollBack _,ItemChange.Delete _,ItemChange.Undelete _,ItemChange.Promote _ -> change;
             };
-            return ChangeDecision.of(view, allowed, author, now, vault, references, rollout);
         }
 
         private Publication allowed(ItemKey item, Publication document) {

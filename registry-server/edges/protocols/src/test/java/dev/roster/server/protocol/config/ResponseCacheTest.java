@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.effective.ConfigEnvironments;
-import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.effective.Labels;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.cpu.FairCpuExecutor;
@@ -68,7 +67,7 @@ class ResponseCacheTest {
                 (_, method, arguments) -> method.getName().equals("linearizableView")
                         ? new CompletableFuture<>()
                         : method.invoke(local.store, arguments));
-        ConfigEnvironments environments = new ConfigEnvironments(cutOff, new EffectiveConfigs(cutOff),
+        ConfigEnvironments environments = new ConfigEnvironments(cutOff,
                 new ConfigSecrets(SecretVault.closed(cutOff, local.clock)), new Labels(NamespaceName.DEFAULT, Map.of()),
                 null);
         return new ResponseCache(environments, () -> caughtUp, heavy, meters);

@@ -44,8 +44,7 @@ final class Placement {
 
     Place of(Slot slot, SettingsText model) {
         Setting setting = Objects.requireNonNull(model.first(slot));
-        MapKey key = KeyOrder.keysOf(slot, setting).stream().filter(one -> !text.order().has(one)).findFirst()
-                .orElse(null);
+        MapKey key = text.missingKeys(slot, setting).findFirst().orElse(null);
         Neighbors beside = key == null
                 ? new Neighbors(null, null)
                 : Objects.requireNonNull(neighbors.computeIfAbsent(model, _ -> new HashMap<>())

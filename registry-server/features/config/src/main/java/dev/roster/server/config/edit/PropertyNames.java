@@ -2,10 +2,8 @@ package dev.roster.server.config.edit;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The structure of property names such as {@code servers[0].host}. */
 final class PropertyNames {
@@ -55,8 +53,13 @@ final class PropertyNames {
 
     /** Returns the names of all parents, outermost first, and then the name itself. */
     static List<String> lineage(String name) {
-        return Stream.concat(SEGMENT.matcher(name).results().limit(MAX_PARENTS).map(MatchResult::end)
-                .filter(end -> end < name.length()).map(end -> name.substring(0, end)), Stream.of(name)).toList();
+        List<String> names = new ArrayList<>();
+        for (Matcher segment = SEGMENT.matcher(name); names.size() < MAX_PARENTS && segment.find()
+                && segment.end() < name.length();) {
+            names.add(name.substring(0, segment.end()));
+        }
+        names.add(name);
+        return names;
     }
 
     /** Spring Boot reads {@code a.[b]} as {@code a[b]}, the only form that nested YAML has. */

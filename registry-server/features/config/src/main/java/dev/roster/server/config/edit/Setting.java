@@ -33,6 +33,10 @@ public record Setting(String name, List<DocumentProperty> values) {
 
     /** Groups properties into settings, keyed by the name in its relaxed form. */
     public static Map<String, Setting> group(Collection<DocumentProperty> properties) {
+        return group(properties, properties.stream().map(one -> SpringName.of(one.path())).toList());
+    }
+
+    private static Map<String, Setting> group(Collection<DocumentProperty> properties, List<SpringName> names) {
         Set<String> lists = new HashSet<>();
         for (DocumentProperty property : properties) {
             int first = property.path().indexOf("[0]");
@@ -40,17 +44,20 @@ public record Setting(String name, List<DocumentProperty> values) {
                 lists.add(identity(property.path().substring(0, first)));
             }
         }
-        Map<String, Setting> settings = new LinkedHashMap<>();
+        Map<String, Setting> settings = LinkedHashMap.newLinkedHashMap(properties.size());
+        int index = 0;
         for (DocumentProperty property : properties) {
-            String name = nameOf(property.path(), lists);
-            settings.computeIfAbsent(identity(name), _ -> new Setting(name, new ArrayList<>())).values.add(property);
+            SpringName own = names.get(index++);
+            String name = lists.isEmpty() ? property.path() : nameOf(property.path(), lists);
+            settings.computeIfAbsent(name.equals(own.written()) ? own.identity() : identity(name),
+                    _ -> new Setting(name, new ArrayList<>(1))).values.add(property);
         }
         return settings;
     }
 
     /** Returns a document's settings, activation conditions included. */
     public static Map<String, Setting> of(SpringDocument document) {
-        return group(document.properties().values());
+        return group(document.properties().values(), document.names());
     }
 
     /** Returns the conditions under which a document is active, by relaxed name; empty if it always is. */
@@ -58,13 +65,14 @@ public record Setting(String name, List<DocumentProperty> values) {
         Map<String, String> conditions = new TreeMap<>();
         document.telling().stream().map(SpringName::of).filter(SpringName::isCondition)
                 .forEach(name -> conditions.put(name.identity(), document.property(name.written()).value()));
-        return conditions;
+        // They are part of the key of every setting, and the shared instance is the quickest to compare.
+        return conditions.isEmpty() ? Map.of() : conditions;
     }
 
     /** Keys that are numbers, as in {@code codes[404]}, belong to a map unless there is an element 0. */
     private static String nameOf(String path, Set<String> lists) {
         Matcher index = INDEX.matcher(path);
-        while (!lists.isEmpty() && index.find()) {
+        while (index.find()) {
             String list = path.substring(0, index.start());
             if (lists.contains(identity(list))) {
                 return list;

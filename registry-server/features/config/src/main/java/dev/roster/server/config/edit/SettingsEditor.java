@@ -79,9 +79,11 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
                 .findFirst().ifPresent(slot -> {
                     throw new PropertyEditException(Reason.LAYOUT, result.nameOf(slot, wanted(slot)));
                 });
-        result.order().disorder(target.order(), source.order(), moved).ifPresent(group -> {
-            throw new PropertyEditException(Reason.ORDER, group.parent());
-        });
+        if (!moved.isEmpty() || !result.hasKeysOf(target)) {
+            result.order().disorder(target.order(), source.order(), moved).ifPresent(group -> {
+                throw new PropertyEditException(Reason.ORDER, group.parent());
+            });
+        }
         return result;
     }
 
@@ -102,7 +104,9 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
 
     /** Returns the settings that are not as intended. An empty mapping gives way to a child. */
     private Set<Slot> wrong(SettingsText text) {
-        return Stream.of(source, target, text).flatMap(one -> one.slots().stream()).distinct()
+        return Stream.of(source.slots().stream(), target.slots().stream().filter(slot -> source.get(slot) == null),
+                text.slots().stream().filter(slot -> source.get(slot) == null && target.get(slot) == null))
+                .flatMap(slots -> slots)
                 .filter(slot -> !text.agrees(wanted(slot), slot)).filter(slot -> {
                     Setting setting = wanted(slot).get(slot);
                     return setting == null || text.get(slot) != null || text.format == DocumentFormat.PROPERTIES
@@ -112,9 +116,11 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
     }
 
     private SettingsText withoutMoved() {
-        return remove(target, (slot, setting) -> KeyOrder.keysOf(slot, setting).stream().anyMatch(moved::contains)
-                ? Set.copyOf(setting.spellings())
-                : Set.of(), _ -> true);
+        return moved.isEmpty()
+                ? target
+                : remove(target, (slot, setting) -> KeyOrder.keysOf(slot, setting).stream().anyMatch(moved::contains)
+                        ? Set.copyOf(setting.spellings())
+                        : Set.of(), _ -> true);
     }
 
     private SettingsText repair(SettingsText start, boolean asWritten) {
@@ -142,8 +148,8 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
         }
         Set<Slot> all = Set.copyOf(wrong);
         SettingsText text = remove(start, (slot, setting) -> {
-            List<MapKey> keys = KeyOrder.keysOf(slot, setting);
-            return (wanted(slot).get(slot) == null
+            List<MapKey> keys = wanted(slot).get(slot) == null ? KeyOrder.keysOf(slot, setting) : null;
+            return (keys != null
                     ? parents.contains(keys.getLast()) || keys.stream().anyMatch(names::contains)
                     : all.contains(slot) && setting.equals(start.get(slot)) && start.overrides(wanted(slot), slot))
                             ? Set.copyOf(setting.spellings())
@@ -181,11 +187,12 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
             document.settings().forEach((identity, setting) -> {
                 Slot slot = new Slot(document.conditions(), identity);
                 Set<String> going = surplus.apply(slot, setting);
+                if (going.isEmpty()) {
+                    return;
+                }
                 setting.values().stream().map(DocumentProperty::path)
                         .filter(path -> going.contains(PropertyNames.withoutIdleDots(path))).forEach(names::add);
-                if (!going.isEmpty()) {
-                    slots.add(slot);
-                }
+                slots.add(slot);
                 if (going.containsAll(setting.spellings())) {
                     names.add(setting.name());
                 }
@@ -310,8 +317,7 @@ record SettingsEditor(SettingsText target, SettingsText source, Map<Slot, Settin
             if (own == null) {
                 continue;
             }
-            Stream<String> parents = KeyOrder.keysOf(slot, setting).stream().filter(key -> !start.order().has(key))
-                    .map(MapKey::name);
+            Stream<String> parents = start.missingKeys(slot, setting).map(MapKey::name);
             Setting old = start.get(slot);
             boolean isNew = old == null || !old.spellings().equals(setting.spellings());
             Stream.concat(parents, base == null || isNew

@@ -4,8 +4,12 @@ import dev.roster.server.config.edit.PropertyEditException.Reason;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
+import dev.roster.server.config.format.DocumentTexts;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.secret.SecretText;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -58,8 +62,9 @@ public final class SettingsText {
     SettingsText(PropertyEdits text) {
         this(text.format, text.content(), text, IntStream.range(0, text.documents().size()).mapToObj(number -> {
             Map<String, Setting> settings = Setting.of(text.documents().get(number));
-            settings.values().removeIf(Setting::isCondition);
-            return new Document(number, Setting.conditions(text.documents().get(number)), settings);
+            Map<String, String> conditions = Setting.conditions(text.documents().get(number));
+            settings.values().removeIf(setting -> !conditions.isEmpty() && setting.isCondition());
+            return new Document(number, conditions, settings);
         }).toList());
     }
 
@@ -162,6 +167,24 @@ public final class SettingsText {
         return order;
     }
 
+    /** Returns those keys that lead to another text's setting and that this text lacks, outermost first. */
+    Stream<KeyOrder.MapKey> missingKeys(Slot slot, Setting setting) {
+        Setting own = first(slot);
+        return own != null && own.name().equals(setting.name())
+                ? Stream.empty()
+                : KeyOrder.keysOf(slot, setting).stream().filter(key -> !order().has(key));
+    }
+
+    /** Returns whether another text has the same names at the same places, and so the same {@link #order}. */
+    boolean hasKeysOf(SettingsText other) {
+        return keys().equals(other.keys());
+    }
+
+    private List<List<Object>> keys() {
+        return documents.stream().map(one -> List.of(one.conditions,
+                one.settings.values().stream().map(Setting::name).toList())).toList();
+    }
+
     /** Returns the name of a setting that this text or another has, with the conditions of its document. */
     public String nameOf(Slot slot, SettingsText other) {
         return withConditions(Objects.requireNonNullElse(get(slot), other.get(slot)).name(), slot.conditions);
@@ -179,8 +202,20 @@ public final class SettingsText {
         if (own == null || theirs == null) {
             return own == null && theirs == null;
         }
-        return own.spellings().equals(theirs.spellings()) && IntStream.range(0, own.values().size())
-                .allMatch(i -> agrees(own.values().get(i), other, theirs.values().get(i)));
+        if (own.values().size() != theirs.values().size()) {
+            return false;
+        }
+        for (int i = 0; i < own.values().size(); i++) {
+            DocumentProperty one = own.values().get(i);
+            DocumentProperty counterpart = theirs.values().get(i);
+            boolean spelledAlike = one.path().equals(counterpart.path())
+                    || PropertyNames.withoutIdleDots(one.path())
+                            .equals(PropertyNames.withoutIdleDots(counterpart.path()));
+            if (!spelledAlike || !agrees(one, other, counterpart)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Between JSON texts the type counts too: Spring reads {@code []} and null alike, but other programs do not. */
@@ -244,8 +279,31 @@ public final class SettingsText {
 
     /** Returns the settings that differ from another text's. */
     public List<Slot> differences(SettingsText other) {
-        return Stream.concat(slots().stream(), other.slots().stream()).distinct().filter(slot -> !agrees(other, slot))
-                .toList();
+        return Stream.concat(slots().stream().filter(slot -> !agrees(other, slot)),
+                other.slots().stream().filter(slot -> get(slot) == null)).toList();
+    }
+
+    /** Returns whether another text has the same characters as this one, apart from the values of some settings. */
+    public boolean differsOnlyInValues(SettingsText other, Collection<Slot> slots) {
+        return format == other.format && around(slots).equals(other.around(slots));
+    }
+
+    /** Returns the pieces of the text between the values of some settings. */
+    private List<String> around(Collection<Slot> slots) {
+        Set<List<Object>> values = slots.stream().flatMap(slot -> Stream.ofNullable(get(slot)))
+                .flatMap(setting -> setting.values().stream()).map(one -> List.<Object>of(one.document(), one.path()))
+                .collect(Collectors.toSet());
+        List<String> pieces = new ArrayList<>();
+        int at = 0;
+        for (DocumentText value : DocumentTexts
+                .select(format, content, (document, path, _) -> values.contains(List.of(document, path))).texts()) {
+            if (value.hasPlace() && value.start() >= at) {
+                pieces.add(content.substring(at, value.start()));
+                at = value.end();
+            }
+        }
+        pieces.add(content.substring(at));
+        return pieces;
     }
 
     /**
@@ -256,6 +314,12 @@ public final class SettingsText {
     public SettingsText with(SettingsText source, Collection<Slot> slots) {
         return new SettingsEditor(this, source, slots.stream().collect(Collectors.toMap(slot -> slot, _ -> source)),
                 Set.of(), null).edit(null);
+    }
+
+    /** Like {@link #with}, for whole texts. A preview and the change that follows it share the work. */
+    public String contentWith(SettingsText source, Collection<Slot> slots) {
+        return ParseCache.merge(content, source.content, List.of(format, source.format, List.copyOf(slots)),
+                () -> with(source, slots).content);
     }
 
     /** Like {@link #with}, from a source that has nothing. */

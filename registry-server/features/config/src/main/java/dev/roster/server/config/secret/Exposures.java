@@ -14,7 +14,6 @@ import dev.roster.server.store.Compare;
 import dev.roster.server.store.ReadView;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +27,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the plain values in an item's earlier texts that later ones have made secret, and encrypts them. A value is exposed if it
@@ -48,7 +48,7 @@ public final class Exposures {
     private final SecretPlace place;
     private final Stored current;
     private final Predicate<String> isLogin;
-    private final Map<Slot, Set<String>> visible = new HashMap<>();
+    private @Nullable Map<Slot, Set<String>> visible;
     private final Map<String, Long> secretSince = new HashMap<>();
     private final Map<Stored, Long> secretTexts = new LinkedHashMap<>();
     private final Set<Marked> marked = new LinkedHashSet<>();
@@ -71,11 +71,16 @@ public final class Exposures {
         this.place = place;
         this.current = new Stored(format, content, false);
         marked.addAll(known);
-        slots(format, content).forEach((property, slot) -> {
-            if (!isSecret(property.value())) {
-                visible.computeIfAbsent(slot, _ -> new HashSet<>()).add(property.value());
-            }
-        });
+    }
+
+    /** Returns the plain values of the current text. */
+    private Map<Slot, Set<String>> visible() {
+        if (visible == null) {
+            visible = slots(current.format(), current.content()).entrySet().stream()
+                    .filter(one -> !isSecret(one.getKey().value())).collect(Collectors.groupingBy(Map.Entry::getValue,
+                            Collectors.mapping(one -> one.getKey().value(), Collectors.toSet())));
+        }
+        return visible;
     }
 
     /** Returns whether a text has a secret or a reference at a place where the text before it has none. */
@@ -158,7 +163,8 @@ public final class Exposures {
     }
 
     private static Set<Slot> secretSlots(DocumentFormat format, String content) {
-        return slots(format, content).entrySet().stream().filter(one -> isSecret(one.getKey().value()))
+        return ifReadable(() -> KeptSecrets.secretSlots(format, content)).entrySet().stream()
+                .filter(one -> isSecret(one.getKey().value()))
                 .map(Map.Entry::getValue).collect(Collectors.toSet());
     }
 
@@ -167,10 +173,14 @@ public final class Exposures {
                 || SecretReference.parse(value).filter(one -> !one.isOwn() || !one.field().isEmpty()).isPresent();
     }
 
-    /** A text that cannot be read has no secrets either, since they could not have been encrypted. */
     private static Map<Property, Slot> slots(DocumentFormat format, String content) {
+        return ifReadable(() -> KeptSecrets.slots(format, content));
+    }
+
+    /** A text that cannot be read has no secrets either, since they could not have been encrypted. */
+    private static Map<Property, Slot> ifReadable(Supplier<Map<Property, Slot>> slots) {
         try {
-            return KeptSecrets.slots(format, content);
+            return slots.get();
         } catch (InvalidArgumentException | IllegalArgumentException e) {
             return Map.of();
         }
@@ -219,7 +229,7 @@ public final class Exposures {
         slots(format, secretSince.isEmpty() ? "" : content).forEach((property, slot) -> {
             long since = secretSince.getOrDefault(slot.name(), 0L);
             // The property may stay plain for some profile.
-            if (version < since && SecretText.exposes(property.value()) && !visible.containsKey(slot)) {
+            if (version < since && SecretText.exposes(property.value()) && !visible().containsKey(slot)) {
                 marked.add(new Marked(slot.name(), property.value(), since));
             }
         });
@@ -265,7 +275,7 @@ public final class Exposures {
         DocumentTexts.Selector exposed = (document, path, value) -> SecretText.exposes(value)
                 && (search.isIn(value) || pairs.contains(List.of(identity(path), value)))
                 && (distinct.isIn(value) || !Optional.ofNullable(slots.get(new Property(document, path, value)))
-                        .map(visible::get).orElse(Set.of()).contains(value));
+                        .map(visible()::get).orElse(Set.of()).contains(value));
         List<DocumentText> texts = slots.isEmpty() ? List.of() : DocumentTexts.select(format, content, exposed).texts();
         String text = DocumentTexts.withoutAnchors(content, texts);
         String sealed = SecretVault.replace(text,

@@ -4,9 +4,12 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.format.TextQuotes;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.spring.SpringName;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rule that a secret stays one. Clients read secrets without their markers, so a text that comes back would expose them.
@@ -43,6 +47,16 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
     record Slot(String conditions, String name) {}
 
     record Property(int document, String path, String value) {}
+
+    private static final ParseCache.Reader<Map<Property, Slot>> SLOTS = new ParseCache.Reader<>(KeptSecrets::findSlots,
+            KeptSecrets::bytes);
+
+    /** All that is needed of an earlier version, and small enough to keep for many. */
+    private static final ParseCache.Reader<Map<Property, Slot>> SECRET_SLOTS = new ParseCache.Reader<>(
+            (format, content) -> slots(format, content).entrySet().stream()
+                    .filter(one -> Exposures.mayHaveSecrets(one.getKey().value))
+                    .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)),
+            KeptSecrets::bytes);
 
     /**
     * Returns the next text with the secrets of the stored one marked.
@@ -78,38 +92,47 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
 
     private List<DocumentText> exposed(DocumentFormat storedFormat, String stored, DocumentFormat format,
             String content, Set<String> plaintexts, SecretSearch search) {
+        Map<Property, Slot> before = slots(storedFormat, stored);
         Set<String> secretNames = new HashSet<>();
-        Map<Slot, Set<String>> plainValues = new HashMap<>();
         Set<Slot> secretSlots = new HashSet<>();
-        slots(storedFormat, stored).forEach((property, slot) -> {
-            if (SecretText.hasToken(property.value)) {
-                secretNames.add(slot.name);
-                secretSlots.add(slot);
-            } else {
-                plainValues.computeIfAbsent(slot, _ -> new HashSet<>()).add(property.value);
-            }
+        tokenSlots(storedFormat, stored).forEach(slot -> {
+            secretNames.add(slot.name);
+            secretSlots.add(slot);
         });
-        Set<String> storedSecrets = Set.copyOf(secretNames);
-        earlier.forEach(version -> slots(version.format, version.content).forEach((property, slot) -> {
-            if (SecretText.hasToken(property.value)) {
-                secretNames.add(slot.name);
-                if (version.overridesPlain) {
-                    secretSlots.add(slot);
-                }
+        Map<Property, Slot> next = slots(format, content);
+        Set<String> moved = secretNames.isEmpty() ? Set.of() : movedNames(secretNames, next.values());
+        earlier.forEach(version -> tokenSlots(version.format, version.content).forEach(slot -> {
+            secretNames.add(slot.name);
+            if (version.overridesPlain) {
+                secretSlots.add(slot);
             }
         }));
-        Map<Property, Slot> next = slots(format, content);
-        Set<String> nextNames = next.values().stream().map(Slot::name).collect(Collectors.toSet());
-        Set<String> moved = storedSecrets.stream().filter(name -> !nextNames.contains(name))
-                .map(PlainPasswords::lastPart).collect(Collectors.toSet());
+        Map<Slot, Set<String>> plainValues = new HashMap<>();
+        before.forEach((property, slot) -> {
+            if (!SecretText.hasToken(property.value)) {
+                plainValues.computeIfAbsent(slot, _ -> new HashSet<>(2)).add(property.value);
+            }
+        });
         return DocumentTexts.select(format, content, (document, path, value) -> {
             Slot slot = Objects.requireNonNull(next.get(new Property(document, path, value)));
             Set<String> plain = plainValues.getOrDefault(slot, Set.of());
-            return SecretText.exposes(value) && !plain.contains(value)
+            return !plain.contains(value) && SecretText.exposes(value)
                     && (plaintexts.contains(value) || search.isIn(value)
                             || secretSlots.contains(slot) || (plain.isEmpty() && (secretNames.contains(slot.name)
                                     || moved.contains(PlainPasswords.lastPart(slot.name)))));
         }).texts();
+    }
+
+    /** Returns the last parts of those names that a text no longer has. */
+    private static Set<String> movedNames(Set<String> names, Collection<Slot> next) {
+        Set<String> gone = new HashSet<>(names);
+        next.forEach(slot -> gone.remove(slot.name));
+        return gone.stream().map(PlainPasswords::lastPart).collect(Collectors.toSet());
+    }
+
+    private static Stream<Slot> tokenSlots(DocumentFormat format, String content) {
+        return secretSlots(format, content).entrySet().stream().filter(one -> SecretText.hasToken(one.getKey().value))
+                .map(Map.Entry::getValue);
     }
 
     /** Removes the markers that say that a value is no secret. */
@@ -156,11 +179,21 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
         }
     }
 
-    @SuppressWarnings("MixedMutabilityReturnType")
     static Map<Property, Slot> slots(DocumentFormat format, String content) {
-        if (SecretVault.isMarkedUp(format) || content.isEmpty()) {
-            return Map.of();
-        }
+        return SecretVault.isMarkedUp(format) || content.isEmpty() ? Map.of() : SLOTS.read(format, content);
+    }
+
+    /** Returns those of the {@link #slots} whose values may be secrets or references. */
+    static Map<Property, Slot> secretSlots(DocumentFormat format, String content) {
+        return SECRET_SLOTS.read(format, content);
+    }
+
+    private static long bytes(Map<Property, Slot> slots) {
+        return slots.keySet().stream()
+                .mapToLong(one -> 90 + 2 * ParseCache.bytes(one.path) + ParseCache.bytes(one.value)).sum();
+    }
+
+    private static Map<Property, Slot> findSlots(DocumentFormat format, String content) {
         Map<Property, SpringName> names = new HashMap<>();
         Map<Integer, SortedSet<String>> conditions = new HashMap<>();
         boolean complete = DocumentTexts.select(format, content, (document, path, value) -> {
@@ -180,6 +213,6 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
         Map<Property, Slot> slots = new HashMap<>();
         names.forEach((property, name) -> slots.put(property,
                 new Slot(texts.getOrDefault(property.document, ""), name.identity())));
-        return slots;
+        return Collections.unmodifiableMap(slots);
     }
 }

@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.spring.SpringName;
 import java.util.List;
 import java.util.Locale;
@@ -30,10 +31,17 @@ public final class PlainPasswords {
             .compile("(?i:true|false|null|none)|\\[]|\\{}|(?:classpath|file):.*|https?://[^@]*|\\.?/[a-z0-9/._*{}-]*");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,7}");
 
+    private static final ParseCache.Reader<List<DocumentText>> FOUND = new ParseCache.Reader<>(PlainPasswords::search,
+            texts -> texts.stream().mapToLong(DocumentText::bytes).sum());
+
     private PlainPasswords() {}
 
     /** Returns the plain passwords of a valid document. */
     public static List<DocumentText> find(DocumentFormat format, String content) {
+        return FOUND.read(format, content);
+    }
+
+    private static List<DocumentText> search(DocumentFormat format, String content) {
         return WORDS.stream().anyMatch(content.toLowerCase(Locale.ROOT)::contains)
                 ? DocumentTexts.select(format, content, (_, path, value) -> isOne(path, value)).texts()
                 : List.of();

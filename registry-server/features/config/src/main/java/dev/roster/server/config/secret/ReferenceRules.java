@@ -60,7 +60,8 @@ public final class ReferenceRules {
 
     /** Returns the warning for a text that is probably meant as a reference, but that clients get as it is. */
     public static Optional<DocumentError> warning(String content) {
-        return SecretReference.MISSPELLED.matcher(content).results().findFirst()
+        return SecretReference.MISSPELLED.matcher(content.contains("}") && content.contains("#") ? content : "")
+                .results().findFirst()
                 .map(match -> DocumentError.at(content, match.start(),
                         "this looks like a reference, but names no secret store, so clients get it as text",
                         "a store's name in lower case, such as {roster}, {vault} or {aws}"));

@@ -40,7 +40,12 @@ public record SecretReference(String store, String path, String field) {
 
     /** Returns false if a text certainly has no reference. */
     public static boolean mayBeIn(String text) {
-        return text.contains("{vault") || text.contains("{aws") || text.contains("{roster}");
+        for (int at = text.indexOf('{'); at >= 0; at = text.indexOf('{', at + 1)) {
+            if (text.startsWith("{vault", at) || text.startsWith("{aws", at) || text.startsWith("{roster}", at)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Parses and normalizes a value; empty if it is no valid reference. */

@@ -6,6 +6,7 @@ import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,14 @@ final class SecretSearch {
 
     private final Map<String, List<String>> byBeginning = new HashMap<>();
 
+    /** Their first characters, which rule out most places without a lookup. */
+    private final BitSet initials = new BitSet();
+
     /** @param stored the current text; a value that it shows is left out, since it is an ordinary word there */
     SecretSearch(Set<String> plaintexts, String stored) {
         plaintexts.stream().filter(secret -> secret.length() >= MIN_CHARACTERS).forEach(secret -> byBeginning
                 .computeIfAbsent(secret.substring(0, MIN_CHARACTERS), _ -> new ArrayList<>()).add(secret));
+        byBeginning.keySet().forEach(beginning -> initials.set(beginning.charAt(0)));
         String visible = SecretText.mask(stored);
         for (int at = next(visible, 0); at >= 0; at = next(visible, at + 1)) {
             int start = at;
@@ -57,9 +62,11 @@ final class SecretSearch {
 
     private int next(String text, int from) {
         for (int at = from; !byBeginning.isEmpty() && at + MIN_CHARACTERS <= text.length(); at++) {
-            for (String secret : candidates(text, at)) {
-                if (text.startsWith(secret, at)) {
-                    return at;
+            if (initials.get(text.charAt(at))) {
+                for (String secret : candidates(text, at)) {
+                    if (text.startsWith(secret, at)) {
+                        return at;
+                    }
                 }
             }
         }

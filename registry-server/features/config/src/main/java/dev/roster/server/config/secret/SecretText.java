@@ -3,8 +3,9 @@ package dev.roster.server.config.secret;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.format.ReferenceMarker;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +75,14 @@ public final class SecretText {
 
     /** Returns the encrypted secrets of a text. */
     public static List<String> tokens(String text) {
-        return TOKENS.matcher(text).results().map(MatchResult::group).toList();
+        List<String> tokens = new ArrayList<>();
+        Matcher token = TOKENS.matcher(text);
+        // Searching for the prefix is many times faster than for the pattern.
+        for (int at = text.indexOf(SecretToken.PREFIX); at >= 0
+                && token.find(at); at = text.indexOf(SecretToken.PREFIX, token.end())) {
+            tokens.add(token.group());
+        }
+        return tokens;
     }
 
     /** Returns a text with a mask in place of each encrypted secret. */

@@ -6,6 +6,7 @@ import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.format.TextQuotes;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretException.SecretUnreadableException;
@@ -49,6 +50,10 @@ public final class SecretVault {
 
     /** Largest document with its secrets encrypted, in UTF-8, as {@code Publication.MAX_CONTENT_BYTES}. */
     private static final int MAX_BYTES = 1024 * 1024;
+
+    private static final ParseCache.Reader<List<DocumentText>> TOKENS = new ParseCache.Reader<>(
+            (format, content) -> List.copyOf(find(format, content, false)),
+            texts -> texts.stream().mapToLong(DocumentText::bytes).sum());
 
     private final KeyWrapping wrapping;
     private final DataKeys keys;
@@ -409,7 +414,12 @@ public final class SecretVault {
                         text -> SecretToken.parse(inner(text)).filter(token -> token.key().equals(current)).isEmpty());
     }
 
+    /** Returns the encrypted secrets of a document, and if {@code marked} also those that are to be encrypted. */
     static List<DocumentText> texts(DocumentFormat format, String content, boolean marked) {
+        return marked && content.contains(SecretText.MARK) ? find(format, content, true) : TOKENS.read(format, content);
+    }
+
+    private static List<DocumentText> find(DocumentFormat format, String content, boolean marked) {
         if (isMarkedUp(format)) {
             List<DocumentText> found = new ArrayList<>(
                     DocumentTexts.between(content, SecretToken.PREFIX, SecretText.TOKEN_END).texts());

@@ -47,7 +47,7 @@ final class UndoPlan {
     private final Map<ItemKey, Long> reverted = new HashMap<>();
     private final ConfigView items;
     private final Caller caller;
-    private final WriteRules.Judge judge;
+    final WriteRules.Judge judge;
     private final UndoOptions options;
     private final String comment;
 

@@ -226,7 +226,7 @@ public final class Undos {
                 ChangePlan.Size.PARTS)
                 .reviewedAfterwards(emergency);
         List<Release> made = options.preview()
-                ? releases.preview(view, _ -> changes)
+                ? releases.preview(plan.judge, changes)
                 : releases.commit(_ -> changes).stream().map(ConfigReleases.Published::release).toList();
         return new Undone(options.preview() ? view.revision().value() : made.getFirst().entry().revision(), false, null,
                 differences(view, made, true), plan.conflicts, plan.kept);

@@ -43,7 +43,6 @@ public final class ConfigEnvironments {
     private static final int STATE_CHARACTERS = 16;
 
     private final Store store;
-    private final ReadDocuments documents;
     private final ConfigSecrets secrets;
     private final Labels labels;
     private final @Nullable Decryption decryption;
@@ -59,13 +58,11 @@ public final class ConfigEnvironments {
     /**
      * Creates the reader.
      *
-     * @param effective shares its cache of parsed documents
      * @param decryption null leaves Config server's encrypted values to the clients
      */
-    public ConfigEnvironments(Store store, EffectiveConfigs effective, ConfigSecrets secrets, Labels labels,
+    public ConfigEnvironments(Store store, ConfigSecrets secrets, Labels labels,
             @Nullable Decryption decryption) {
         this.store = store;
-        this.documents = effective.documents();
         this.secrets = secrets;
         this.labels = labels;
         this.decryption = decryption;
@@ -93,7 +90,7 @@ public final class ConfigEnvironments {
             if (namespace.isEmpty() && !snapshots.containsKey(label)) {
                 return Optional.empty();
             }
-            byLabel.put(label, new ConfigFiles(view, namespace.orElse(labels.home()), caller, documents,
+            byLabel.put(label, new ConfigFiles(view, namespace.orElse(labels.home()), caller,
                     namespace.isEmpty() ? snapshots.get(label) : null, file -> secrets.conceal(view, file)));
         }
         return Optional.of(new Reading(query, byLabel, view.revision().value()));
@@ -177,7 +174,7 @@ public final class ConfigEnvironments {
                 String text = value.value().toString();
                 if (SecretText.hasToken(text) || (release.references() != null && ReferenceMarker.begins(text))) {
                     SpringDocuments clear = opened.computeIfAbsent(release.item(),
-                            _ -> documents.read(plain(files, release)));
+                            _ -> plain(files, release).documents());
                     values.put(name,
                             Objects.requireNonNull(clear.documents().get(taken.number()).values().get(name), name));
                 } else if (decryption != null && text.startsWith(CIPHER)) {

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigFiles implements FileSearch.Tree {
 
-    /** Maximum memory for the documents of one response, in bytes as counted by {@link ReadDocuments#weight}. */
+    /** Maximum memory for the documents of one response, in bytes as counted by {@link SpringDocuments#bytes}. */
     private static final int MAX_WEIGHT = 32 * 1024 * 1024;
 
     private static final List<String> GIT_EXTENSIONS = List.of(".yaml", ".yml", ".properties");
@@ -61,11 +61,10 @@ final class ConfigFiles implements FileSearch.Tree {
     private final Set<String> unavailable;
     private final UnaryOperator<Release> conceal;
     private final Caller caller;
-    private final ReadDocuments documents;
     private final Map<ItemKey, Long> tried = new HashMap<>();
     private final Map<String, Release> found = new HashMap<>();
     private boolean showsSecrets;
-    private int weight;
+    private long weight;
 
     /**
      * Everything that a response depends on.
@@ -93,8 +92,8 @@ final class ConfigFiles implements FileSearch.Tree {
         }
     }
 
-    ConfigFiles(ReadView store, NamespaceName namespace, Caller caller, ReadDocuments documents) {
-        this(store, namespace, caller, documents, null, UnaryOperator.identity());
+    ConfigFiles(ReadView store, NamespaceName namespace, Caller caller) {
+        this(store, namespace, caller, null, UnaryOperator.identity());
     }
 
     /**
@@ -102,7 +101,7 @@ final class ConfigFiles implements FileSearch.Tree {
      *
      * @param conceal encrypts the values of such a file that have become secrets
      */
-    ConfigFiles(ReadView store, NamespaceName namespace, Caller caller, ReadDocuments documents,
+    ConfigFiles(ReadView store, NamespaceName namespace, Caller caller,
             @Nullable Snapshot snapshot, UnaryOperator<Release> conceal) {
         this.conceal = conceal;
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
@@ -116,7 +115,6 @@ final class ConfigFiles implements FileSearch.Tree {
                         .map(GitRevisions::lookupPath)
                         .collect(Collectors.toSet());
         this.caller = caller;
-        this.documents = documents;
     }
 
     /** Fails while a namespace awaits its first commit: an empty response would start applications on defaults. */
@@ -229,8 +227,8 @@ final class ConfigFiles implements FileSearch.Tree {
         if (git != null && release(path).entry().format() == DocumentFormat.TEXT) {
             throw unusable(path, "is not valid Spring configuration");
         }
-        SpringDocuments read = documents.read(release(path));
-        weight += ReadDocuments.weight(read);
+        SpringDocuments read = release(path).documents();
+        weight += read.bytes();
         if (!read.complete() || weight > MAX_WEIGHT) {
             DocumentError flaw = read.flaw();
             throw new InvalidArgumentException("item", release(path).item(),

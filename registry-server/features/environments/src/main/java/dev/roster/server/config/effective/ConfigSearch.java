@@ -12,6 +12,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.format.LineIndex;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.format.WrittenScalars;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.security.Caller;
@@ -58,6 +59,12 @@ public final class ConfigSearch {
 
     /** Words of a relaxed text that appear in the relaxed document; not a number that may be a list index. */
     private static final Pattern WORD = Pattern.compile("(?!(?<=[a-z*]\\.)\\d++(\\.[a-z]|$))(?<![a-z0-9])[a-z0-9]++");
+
+    /** People search for {@code 1.10} as they have written it, not for the number 1.1. */
+    private static final ParseCache.Reader<DocumentProperties> SEARCHED = new ParseCache.Reader<>((format, content) -> {
+        String masked = SecretText.mask(content);
+        return DocumentProperties.read(format, format == DocumentFormat.YAML ? WrittenScalars.quote(masked) : masked);
+    }, DocumentProperties::bytes);
 
     private final Store store;
 
@@ -121,12 +128,13 @@ public final class ConfigSearch {
             if (i == MAX_ITEMS || read > MAX_CHARACTERS) {
                 return new Scan(i, new Position(view.revision(), items.get(i), 0));
             }
-            Release release = masked(view.getRelease(items.get(i)));
+            Release stored = view.getRelease(items.get(i));
+            Release release = masked(stored);
             String content = release.content();
             read += content.length();
             if (hasWords(content, text)) {
                 read += (long) PARSING_COST * content.length();
-                List<DocumentProperty> all = read(release);
+                List<DocumentProperty> all = read(stored);
                 List<Hit> hits = all.isEmpty()
                         ? lines(release, query, all)
                         : properties(release, all, one -> paths.test(one.path()) || query.inText(one.value()));
@@ -156,19 +164,14 @@ public final class ConfigSearch {
         }
         if (path == null) {
             return lines(release, query,
-                    hasWords(release.content(), Objects.requireNonNull(query.text())) ? read(release) : List.of());
+                    hasWords(release.content(), Objects.requireNonNull(query.text())) ? read(stored) : List.of());
         }
         PathPattern pattern = PathPattern.of(path);
-        return properties(release, read(release), one -> pattern.matches(one.path()) && query.inText(one.value()));
+        return properties(release, read(stored), one -> pattern.matches(one.path()) && query.inText(one.value()));
     }
 
-    /** People search for {@code 1.10} as they have written it, not for the number 1.1. */
-    private static List<DocumentProperty> read(Release release) {
-        DocumentFormat format = release.entry().format();
-        return DocumentProperties
-                .read(format,
-                        format == DocumentFormat.YAML ? WrittenScalars.quote(release.content()) : release.content())
-                .properties();
+    private static List<DocumentProperty> read(Release stored) {
+        return SEARCHED.read(stored.entry().format(), stored.content()).properties();
     }
 
     /** Finds the lines that contain the text, and those that set a property of that name. */

@@ -27,18 +27,16 @@ final class DraftOverrides {
     private final Release draft;
     private final SpringDocuments loaded;
     private final List<DocumentProperty> changed;
-    private final ReadDocuments documents;
     private final Function<ItemKey, Optional<Release>> items;
     private long characters;
     private int evaluated;
 
     /** @param items returns the current version of another item, if the caller may read it */
-    DraftOverrides(Release draft, SpringDocuments loaded, List<DocumentProperty> changed, ReadDocuments documents,
+    DraftOverrides(Release draft, SpringDocuments loaded, List<DocumentProperty> changed,
             Function<ItemKey, Optional<Release>> items) {
         this.draft = draft;
         this.loaded = loaded;
         this.changed = changed;
-        this.documents = documents;
         this.items = items;
     }
 
@@ -99,7 +97,7 @@ final class DraftOverrides {
             } else if (characters <= MAX_CHARACTERS) {
                 items.apply(new ItemKey(draft.item().namespace(), name)).ifPresent(release -> {
                     characters += release.content().length();
-                    reading.add(release, documents.read(release));
+                    reading.add(release, release.documents());
                 });
             }
         }

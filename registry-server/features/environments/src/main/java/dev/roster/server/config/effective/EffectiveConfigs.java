@@ -66,10 +66,6 @@ public final class EffectiveConfigs {
     /** Limit (Configuration): Differences from the current version returned by a check. */
     private static final int MAX_DRAFT_DIFFERENCES = 100;
 
-    /** Size of the cache of parsed documents, in bytes. */
-    private static final int MAX_KEPT_BYTES = 32 * 1024 * 1024;
-
-    private final ReadDocuments documents = new ReadDocuments(MAX_KEPT_BYTES);
     private final Store store;
     private final @Nullable ConfigSecrets secrets;
 
@@ -186,9 +182,9 @@ public final class EffectiveConfigs {
         ConfigView view = new ConfigView(store.view());
         Release current = view.findRelease(item).orElseGet(() -> unpublished(item, DocumentFormat.TEXT, ""));
         Release next = unpublished(item, draft.format(), draft.content());
-        SpringDocuments loaded = documents.read(next);
+        SpringDocuments loaded = next.documents();
         DocumentProperties before = properties(current);
-        DocumentProperties after = properties(next, loaded);
+        DocumentProperties after = properties(next);
         Map<String, Origin> to = all(next, after, after);
         to.replaceAll((_, one) -> one.value().contains(SecretText.MARK)
                 ? new Origin(SecretText.MASK, one.item(), one.version(), false, one.line(), one.column())
@@ -203,7 +199,7 @@ public final class EffectiveConfigs {
                 .collect(Collectors.toSet());
         List<DocumentProperty> changed = loaded.documents().stream().flatMap(one -> one.properties().values().stream())
                 .filter(one -> names.contains(numbered(one)) && !SpringName.of(one.path()).isCondition()).toList();
-        DraftOverrides overrides = new DraftOverrides(next, loaded, changed, documents,
+        DraftOverrides overrides = new DraftOverrides(next, loaded, changed,
                 other -> caller.may(Role.READER, other.place()) ? view.findRelease(other) : Optional.empty());
         List<DraftReview.Overridden> overridden = overrides.find(readers);
         boolean allEvaluated = allReaders && overrides.evaluated() == readers.size();
@@ -218,20 +214,10 @@ public final class EffectiveConfigs {
      */
     public EffectiveConfig merge(List<Release> releases, List<String> profiles) {
         EffectiveReading reading = new EffectiveReading();
-        releases.forEach(release -> reading.add(release, documents.read(release)));
+        releases.forEach(release -> reading.add(release, release.documents()));
         return reading.resolve(0, List.of(), profiles, "");
     }
 
-    /** Returns a version as Spring Boot reads it, from the cache if it is stored. Checks no access. */
-    public SpringDocuments documentsOf(Release release) {
-        return documents.read(release);
-    }
-
-    ReadDocuments documents() {
-        return documents;
-    }
-
-    /** Has no hash, so its parsed form is not cached. */
     static Release unpublished(ItemKey item, DocumentFormat format, String content) {
         return new Release(item, new ReleaseEntry(0, Action.PUBLISHED, format, "", null, null, Instant.EPOCH, "", 0),
                 content);
@@ -268,7 +254,7 @@ public final class EffectiveConfigs {
                     ? new Source(item, null, false)
                     : new Source(item, release.entry().version(), release.entry().action() == Action.STAGED));
             if (release != null) {
-                SpringDocuments read = documents.read(release);
+                SpringDocuments read = release.documents();
                 reading.add(release,
                         asWritten && read.complete()
                                 ? SpringDocuments.loadAsWritten(release.entry().format(), release.content())
@@ -279,7 +265,7 @@ public final class EffectiveConfigs {
     }
 
     private EffectiveConfig resolveAsConfigServer(ReadView view, Caller caller, Target target, SecretForm form) {
-        ConfigFiles files = new ConfigFiles(view, target.namespace(), caller, documents);
+        ConfigFiles files = new ConfigFiles(view, target.namespace(), caller);
         EnvironmentQuery query = new EnvironmentQuery(List.of(target.application()), target.acceptedProfiles(),
                 List.of(""));
         Map<String, SpringDocuments> read = new HashMap<>();
@@ -287,7 +273,7 @@ public final class EffectiveConfigs {
         List<Release> from = new ArrayList<>();
         for (Taken taken : files.search(query, "").reversed()) {
             Release release = files.release(taken.path());
-            active.add(read.computeIfAbsent(taken.path(), _ -> documents.read(shown(release, form))).documents()
+            active.add(read.computeIfAbsent(taken.path(), _ -> shown(release, form).documents()).documents()
                     .get(taken.number()));
             from.add(release);
         }
@@ -344,14 +330,11 @@ public final class EffectiveConfigs {
     }
 
     /** Returns a version's properties as Spring Boot reads them; TOML, which it does not read, is parsed directly. */
-    private DocumentProperties properties(Release release) {
-        return properties(release, documents.read(release));
-    }
-
-    private static DocumentProperties properties(Release release, SpringDocuments read) {
+    private static DocumentProperties properties(Release release) {
         if (release.entry().format() == DocumentFormat.TOML) {
             return DocumentProperties.read(release.entry().format(), release.content());
         }
+        SpringDocuments read = release.documents();
         return new DocumentProperties(
                 read.documents().stream().flatMap(document -> document.properties().values().stream()).toList(),
                 read.complete());

@@ -61,12 +61,19 @@ final class ItemPromotion {
 
         /** Nothing can be promoted. */
         record Blocked(Obstacle obstacle, @Nullable String problem) implements Result {}
+
+        /** The target gets a text, which was not worked out. */
+        record Different() implements Result {}
     }
 
-    /** Computes the result; call it once. */
-    Result result() {
+    /**
+     * Computes the result; call it once.
+     *
+     * @param withText false if the item is only listed
+     */
+    Result result(boolean withText) {
         try {
-            return compute();
+            return compute(withText);
         } catch (PropertyEditException e) {
             return new Result.Blocked(Obstacle.UNSUPPORTED, e.reason() == PropertyEditException.Reason.UNREADABLE
                     ? "Its properties cannot be read, so those that must stay cannot be found; edit the text"
@@ -98,7 +105,7 @@ final class ItemPromotion {
         }
     }
 
-    private Result compute() {
+    private Result compute(boolean withText) {
         space.charge(length(source) + length(target) + marks.characters());
         if (source == null) {
             return target == null ? new Result.Same() : deletion(target);
@@ -125,7 +132,7 @@ final class ItemPromotion {
                     "Secrets can be kept only in YAML, JSON and properties. Edit the target's text, or copy the"
                             + " secrets too with " + OPTION);
         }
-        return merged(source, isEditable);
+        return merged(source, isEditable, withText);
     }
 
     private static long length(@Nullable Release release) {
@@ -146,17 +153,24 @@ final class ItemPromotion {
                 : new Result.Blocked(Obstacle.ENVIRONMENT_SPECIFIC, null);
     }
 
-    private Result merged(Release from, boolean isEditable) {
+    private Result merged(Release from, boolean isEditable, boolean withText) {
         SettingsText ours = Workspace.settings(from);
         SettingsText theirs = Workspace.settings(target);
         DocumentFormat format = from.entry().format();
         if (!includeSecrets) {
             guard = space.guard.forItem(key, ours.slots().stream().map(ours::get).filter(Objects::nonNull).toList());
         }
-        List<Slot> staying = staying(ours, theirs);
+        List<Slot> differences = ours.differences(theirs);
+        List<Slot> staying = staying(ours, theirs, differences);
         if (!isEditable && !kept.isEmpty()) {
             return new Result.Blocked(Obstacle.UNSUPPORTED, "Cannot keep " + kept.getFirst().name()
                     + ": single properties can be edited only in YAML, JSON and properties; edit the text");
+        }
+        if (!withText && staying.size() < differences.size()) {
+            return new Result.Different();
+        }
+        if (!withText && !kept.isEmpty() && isEditable && ours.differsOnlyInValues(theirs, staying)) {
+            return onlyKept();
         }
         SettingsText result = isEditable ? space.edit(ours, text -> text.with(theirs, staying)) : ours;
         if (target == null
@@ -178,13 +192,13 @@ final class ItemPromotion {
     }
 
     /** Returns the settings that keep the state that they have in the target. */
-    private List<Slot> staying(SettingsText ours, SettingsText theirs) {
+    private List<Slot> staying(SettingsText ours, SettingsText theirs, List<Slot> differences) {
         Set<Slot> markedSecrets = theirs.slots().stream()
-                .filter(slot -> (theirs.hasSecret(slot) || ours.hasSecret(slot))
+                .filter(slot -> !marks.isEmpty() && (theirs.hasSecret(slot) || ours.hasSecret(slot))
                         && !marks.covering(ours.get(slot), theirs.get(slot)).isEmpty())
                 .map(Slot::parent).collect(Collectors.toSet());
         List<Slot> staying = new ArrayList<>();
-        for (Slot slot : ours.differences(theirs)) {
+        for (Slot slot : differences) {
             Setting our = ours.get(slot);
             Setting their = theirs.get(slot);
             boolean isSpecific = !marks.covering(our, their).isEmpty()

@@ -136,7 +136,8 @@ final class PromotionPlan {
             requireSecrets(item.value());
         }
         boolean enableFlags = selection.enableFlags();
-        switch (new ItemPromotion(space, item, selection.includeSecrets()).result()) {
+        switch (new ItemPromotion(space, item, selection.includeSecrets()).result(true)) {
+            case Result.Different() -> throw new IllegalStateException("no text for " + item);
             case Result.Same() -> throw new InvalidArgumentException("items", item, "an item that differs");
             case Result.Blocked(Obstacle obstacle, String problem) ->
                 throw rejection("items", item.value(), obstacle, List.of(item), problem);

@@ -275,7 +275,7 @@ public final class Promotions {
         }
         Result result;
         try {
-            result = space.isExhausted() ? null : new ItemPromotion(space, name, false).result();
+            result = space.isExhausted() ? null : new ItemPromotion(space, name, false).result(false);
         } catch (Workspace.TooMuchException e) {
             // The item is listed as different; a preview examines it.
             result = null;

@@ -47,7 +47,7 @@ final class Resolved {
             Set<Integer> inactive = config.documents().stream().filter(one -> one.item().equals(item) && !one.active())
                     .map(ConditionalDocument::number).collect(Collectors.toSet());
             int number = 0;
-            for (SpringDocument document : configs.documentsOf(release).documents()) {
+            for (SpringDocument document : release.documents().documents()) {
                 if (!inactive.contains(++number)) {
                     Map<String, String> conditions = Setting.conditions(document);
                     active.add(conditions);

@@ -72,7 +72,6 @@ final class Workspace {
     }
 
     void put(ItemName item, DocumentFormat format, String content) {
-        // Without a hash, the parsed form is not cached.
         drafts.put(item, Optional.of(new Release(route.target(item),
                 new ReleaseEntry(0, ReleaseEntry.Action.PUBLISHED, format, "", null, null, Instant.EPOCH, "", 0),
                 content)));

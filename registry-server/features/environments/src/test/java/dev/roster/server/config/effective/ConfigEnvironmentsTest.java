@@ -57,7 +57,6 @@ class ConfigEnvironmentsTest {
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry(),
             vault);
     private final ConfigEnvironments environments = new ConfigEnvironments(local.store,
-            new EffectiveConfigs(local.store),
             new ConfigSecrets(vault), new Labels(NamespaceName.DEFAULT, Map.of("release/1.2", STAGING)),
             text -> Optional.ofNullable(Map.of("c0ffee", "opened").get(text)));
 

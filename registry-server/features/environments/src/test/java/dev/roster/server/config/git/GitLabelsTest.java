@@ -11,7 +11,6 @@ import dev.roster.server.config.changeset.SealedDrafts;
 import dev.roster.server.config.effective.ConfigEnvironment;
 import dev.roster.server.config.effective.ConfigEnvironments;
 import dev.roster.server.config.effective.ConfigEnvironments.Reading;
-import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.effective.EnvironmentQuery;
 import dev.roster.server.config.effective.Labels;
 import dev.roster.server.config.git.GitSource.Edits;
@@ -29,8 +28,7 @@ import org.junit.jupiter.api.Test;
 /** What clients of Spring Cloud Config read of namespaces that follow branches. */
 class GitLabelsTest extends GitFixture {
 
-    private final ConfigEnvironments environments = new ConfigEnvironments(local.store,
-            new EffectiveConfigs(local.store), new ConfigSecrets(vault),
+    private final ConfigEnvironments environments = new ConfigEnvironments(local.store, new ConfigSecrets(vault),
             new Labels(HERE, Map.of(), new RevisionCache(local.store, member.access, local.clock)), null);
 
     @Test

@@ -15,7 +15,6 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.edit.PropertyEdits;
 import dev.roster.server.config.effective.ConfigEnvironments;
 import dev.roster.server.config.effective.ConfigEnvironments.Reading;
-import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.effective.EnvironmentQuery;
 import dev.roster.server.config.effective.Labels;
 import dev.roster.server.config.format.DocumentFormat;
@@ -38,8 +37,8 @@ class TeamRepositoriesTest extends GitFixture {
     private static final String POINTER = "version https://git-lfs.github.com/spec/v1\noid sha256:" + "7".repeat(64)
             + "\nsize 2048\n";
 
-    private final ConfigEnvironments environments = new ConfigEnvironments(local.store,
-            new EffectiveConfigs(local.store), new ConfigSecrets(vault), new Labels(HERE, Map.of()), null);
+    private final ConfigEnvironments environments = new ConfigEnvironments(local.store, new ConfigSecrets(vault),
+            new Labels(HERE, Map.of()), null);
 
     @BeforeEach
     void followWithDefaults() {

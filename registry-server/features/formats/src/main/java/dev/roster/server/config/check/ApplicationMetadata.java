@@ -5,11 +5,13 @@ import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,9 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param refuses whether violations reject a document or are only reported
  * @param number incremented on each update
- * @param properties by uniform name
  */
-record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProperty> properties) {
+record ApplicationMetadata(boolean refuses, long number, PropertyIndex index) {
 
     /**
      * Limit (Configuration): Properties in an application's metadata; a file has up to 2 MiB and 50,000 values.
@@ -42,8 +43,13 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
 
     private static final String PROPERTIES = "properties[";
 
-    ApplicationMetadata {
-        properties = Map.copyOf(properties);
+    ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProperty> properties) {
+        this(refuses, number, new PropertyIndex(properties.values()));
+    }
+
+    /** Returns the properties by uniform name. */
+    Map<String, CheckedProperty> properties() {
+        return Collections.unmodifiableMap(index.byName);
     }
 
     /**
@@ -101,12 +107,17 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
     }
 
     Value write() {
-        ValueWriter writer = new ValueWriter(VERSION).flag(refuses).number(number).count(properties.size());
-        new TreeMap<>(properties).values().forEach(property -> property.write(writer));
+        ValueWriter writer = new ValueWriter(VERSION).flag(refuses).number(number).count(properties().size());
+        new TreeMap<>(properties()).values().forEach(property -> property.write(writer));
         return writer.toValue();
     }
 
     static ApplicationMetadata read(Value value) {
+        record Upload(Value value) {}
+        return ParseCache.ofRecord(new Upload(value), () -> decode(value), read -> read.index.bytes() + value.size());
+    }
+
+    private static ApplicationMetadata decode(Value value) {
         ValueReader reader = new ValueReader(value, VERSION);
         boolean refuses = reader.flag("refuses");
         long number = reader.number("number");
@@ -149,8 +160,10 @@ record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProp
 
         /** Normalizes a name: lower case, no hyphens, underscores or list indexes, and map keys after dots. */
         static String uniform(String name) {
-            return INDEX.matcher(name).replaceAll("").replace(".[", ".").replace('[', '.').replace("]", "")
-                    .replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
+            String dotted = name.indexOf('[') < 0
+                    ? name
+                    : INDEX.matcher(name).replaceAll("").replace(".[", ".").replace('[', '.');
+            return dotted.replace("]", "").replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
         }
 
         /** Returns the first part of a name. */

@@ -3,14 +3,11 @@ package dev.roster.server.config.check;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
-import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Application;
-import dev.roster.server.store.Key;
 import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +36,6 @@ public final class DocumentChecks {
     private final TokenReader tokens;
     private final ItemReader items;
     private final Predicate<String> readsMetadata;
-    private final Map<Key, ApplicationMetadata> uploads = new HashMap<>();
     private final Map<Sources, KnownProperties> known = new HashMap<>();
 
     /** The applications whose uploaded and supplied metadata apply to an item; empty for none. */
@@ -86,7 +82,7 @@ public final class DocumentChecks {
     public List<CheckFinding> check(NamespaceName namespace, String item, DocumentFormat format, String content,
             ItemReaders readers) {
         List<CheckFinding> own = check(namespace, item, format, content);
-        List<DocumentProperty> document = KnownProperties.propertiesOf(format, content);
+        List<NamedProperty> document = NamedProperty.of(format, content);
         Sources owner = sources(namespace, item);
         Map<String, Sources> all = new TreeMap<>();
         readers.applications().forEach(application -> all.put(application, ofApplication(namespace, application)));
@@ -102,15 +98,15 @@ public final class DocumentChecks {
         }
         List<Sources> checked = all.values().stream().filter(this::isUsable)
                 .limit(Math.min(MAX_READERS, MAX_READERS_TIMES_PROPERTIES / document.size())).toList();
-        Set<String> inDocument = new HashSet<>();
-        document.forEach(property -> KnownProperties.addReferences(property.value(), inDocument));
+        ReadNames inDocument = new ReadNames();
+        document.forEach(one -> inDocument.addPlaceholders(one.property().value()));
         for (Sources reader : checked) {
-            Set<String> referenced = new HashSet<>(inDocument);
+            ReadNames referenced = new ReadNames();
+            referenced.addAll(inDocument);
             items.loadedWith(namespace, reader.application(), item)
-                    .forEach(other -> KnownProperties.addReferences(other, referenced));
-            // Not cached, so that only one application's metadata is in memory at a time.
+                    .forEach(referenced::addPlaceholders);
             merged.add(reader.application(),
-                    new KnownProperties(readUpload(reader), supplied(reader), view, namespace, true), referenced,
+                    new KnownProperties(uploaded(reader), supplied(reader), view, namespace, true), referenced,
                     checked.size());
         }
         List<CheckFinding> found = merged
@@ -118,10 +114,14 @@ public final class DocumentChecks {
         return shared ? combine(own.stream().filter(CheckFinding::rejects).toList(), found) : withLeftovers(own, found);
     }
 
-    /** Returns the findings of a document by the metadata of one application. */
-    public List<CheckFinding> findingsFor(NamespaceName namespace, String application, DocumentFormat format,
+    /** Returns the first value of a document that an application cannot bind, as far as its metadata shows. */
+    public Optional<CheckFinding> firstWrongType(NamespaceName namespace, String application, DocumentFormat format,
             String content) {
-        return metadata(ofApplication(namespace, application), application, format, content);
+        Sources sources = ofApplication(namespace, application);
+        return sources.application().isEmpty()
+                ? Optional.empty()
+                : new KnownProperties(uploaded(sources), supplied(sources), view, namespace, false)
+                        .firstWrongType(NamedProperty.of(format, content));
     }
 
     /** A leftover explains more than the finding that the same property is unknown. */
@@ -223,11 +223,6 @@ public final class DocumentChecks {
     }
 
     private ApplicationMetadata uploaded(Sources sources) {
-        return uploads.computeIfAbsent(CheckKeys.metadata(sources.namespace, sources.uploaded),
-                _ -> readUpload(sources));
-    }
-
-    private ApplicationMetadata readUpload(Sources sources) {
         return view.find(CheckKeys.metadata(sources.namespace, sources.uploaded))
                 .map(found -> ApplicationMetadata.read(found.value())).orElse(ApplicationMetadata.NONE);
     }

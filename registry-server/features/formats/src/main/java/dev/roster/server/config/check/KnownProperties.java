@@ -7,21 +7,19 @@ import dev.roster.server.config.check.ApplicationMetadata.PropertyName;
 import dev.roster.server.config.check.CheckFinding.Kind;
 import dev.roster.server.config.check.SuppliedBuilds.Build;
 import dev.roster.server.config.format.DocumentFormat;
-import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,22 +34,18 @@ final class KnownProperties {
     /** Maximum characters of known names that the suggestions for one document scan in all. */
     private static final long MAX_SCANNED_CHARACTERS = 16_000_000;
 
-    /** How far into a name of a document the name of an enclosing property is looked for. */
-    private static final int MAX_PREFIX_CHARACTERS = 512;
-
-    private static final String ALL_BELOW = ".*";
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]{1,255}+)(?=[:}]|(\\$\\{))");
-
     private final ApplicationMetadata uploaded;
     private final boolean suppliedRefuses;
     private final boolean suggests;
     private final boolean complete;
-    private final NavigableMap<String, CheckedProperty> properties = new TreeMap<>();
+
+    /** The files of older builds come first. They are not merged, since most are shared with other applications. */
+    private final List<PropertyIndex> files = new ArrayList<>();
+
+    private final Map<String, List<PropertyIndex>> filesByRoot = new HashMap<>();
 
     /** Names that the application reads without describing them. They do not make their neighbours unknown. */
-    private final Set<String> names = new HashSet<>();
-    private final Set<String> uploadedRoots = new HashSet<>();
-    private final Set<String> suppliedRoots = new HashSet<>();
+    private final ReadNames names = new ReadNames();
 
     /** @param suggests whether findings may name other properties of the metadata */
     KnownProperties(ApplicationMetadata uploaded, SuppliedBuilds supplied, ReadView view, NamespaceName namespace,
@@ -60,32 +54,43 @@ final class KnownProperties {
         this.uploaded = uploaded;
         this.suppliedRefuses = supplied.refuses();
         boolean newestIsComplete = false;
-        Set<MetadataFile> merged = new HashSet<>();
+        Set<PropertyIndex> merged = new HashSet<>();
         for (Build build : supplied.builds().reversed()) {
             List<MetadataFile> files = build.storedFiles(view, namespace).toList();
             // Files that other applications have added since the manifest may exceed the limits.
             boolean fits = Build.fits(files);
             newestIsComplete = fits && files.size() == build.files().size();
             if (fits) {
-                files.stream().filter(merged::add).flatMap(file -> file.properties().stream()).forEach(
-                        one -> properties.merge(PropertyName.uniform(one.name()), one, KnownProperties::agreed));
+                files.stream().map(PropertyIndex::of).filter(merged::add).forEach(this.files::add);
             }
             build.names().forEach(name -> names.add(PropertyName.uniform(name)));
         }
         this.complete = newestIsComplete;
-        // While a file is missing, any name may be in it.
-        if (newestIsComplete) {
-            properties.keySet().forEach(name -> suppliedRoots.add(PropertyName.root(name)));
-        }
-        properties.putAll(uploaded.properties());
-        uploaded.properties().keySet().forEach(name -> uploadedRoots.add(PropertyName.root(name)));
+        files.forEach(file -> file.roots
+                .forEach(root -> filesByRoot.computeIfAbsent(root, _ -> new ArrayList<>()).add(file)));
     }
 
-    /** Merges two descriptions of a property so that nothing is a fault that works in one of the builds. */
-    private static CheckedProperty agreed(CheckedProperty older, CheckedProperty newer) {
-        return new CheckedProperty(newer.name(), Objects.equals(older.type(), newer.type()) ? newer.type() : null,
-                older.deprecated() || newer.deprecated(), older.removed() && newer.removed(),
-                newer.replacement() == null ? older.replacement() : newer.replacement());
+    private @Nullable CheckedProperty find(String name, String root) {
+        CheckedProperty found = uploaded.index().byName.get(name);
+        if (found != null) {
+            return found;
+        }
+        for (PropertyIndex file : filesByRoot.getOrDefault(root, List.of())) {
+            CheckedProperty newer = file.byName.get(name);
+            if (newer != null) {
+                found = found == null ? newer : PropertyIndex.agreed(found, newer);
+            }
+        }
+        return found;
+    }
+
+    private Stream<PropertyIndex> indexes() {
+        return Stream.concat(files.stream(), Stream.of(uploaded.index()));
+    }
+
+    /** While a file is missing, any name may be in it. */
+    private boolean isSuppliedRoot(String root) {
+        return complete && filesByRoot.containsKey(root);
     }
 
     /**
@@ -94,57 +99,61 @@ final class KnownProperties {
      * @param related the other documents that the application loads; asked only if a name seems unknown
      */
     List<CheckFinding> check(DocumentFormat format, String content, Supplier<List<String>> related) {
-        List<DocumentProperty> all = propertiesOf(format, content);
-        Set<String> referenced = new HashSet<>();
-        all.forEach(property -> addReferences(property.value(), referenced));
+        List<NamedProperty> all = NamedProperty.of(format, content);
+        ReadNames referenced = new ReadNames();
+        all.forEach(one -> referenced.addPlaceholders(one.property().value()));
         if (all.stream().anyMatch(property -> isUnknown(property, referenced))) {
-            related.get().forEach(document -> addReferences(document, referenced));
+            related.get().forEach(referenced::addPlaceholders);
         }
         return check(all, referenced, 1);
-    }
-
-    /** Returns the properties of a document; none if Spring applications do not load its format. */
-    static List<DocumentProperty> propertiesOf(DocumentFormat format, String content) {
-        return format == DocumentFormat.YAML || format == DocumentFormat.PROPERTIES || format == DocumentFormat.JSON
-                ? DocumentProperties.read(format, content).properties()
-                : List.of();
     }
 
     /**
      * Validates the properties of a document.
      *
-     * @param referenced what {@link #addReferences} has found in the documents that the application loads
+     * @param referenced the names in the placeholders in the documents that the application loads
      * @param applications how many applications share the effort for suggestions
      */
-    List<CheckFinding> check(List<DocumentProperty> all, Set<String> referenced, int applications) {
-        long scanned = properties.keySet().stream().mapToLong(String::length).sum();
+    List<CheckFinding> check(List<NamedProperty> all, ReadNames referenced, int applications) {
+        // A name counts for each file that has it, since each is scanned.
+        long scanned = indexes().mapToLong(index -> index.characters).sum();
         long guesses = Math.min(MAX_GUESSES, MAX_SCANNED_CHARACTERS / applications / Math.max(1, scanned));
         List<CheckFinding> findings = new ArrayList<>();
-        for (DocumentProperty property : all) {
-            String name = PropertyName.uniform(property.path());
-            CheckedProperty known = properties.get(name);
-            if (known != null && !isEmptyGroup(name, property)) {
-                checkKnown(property, name, known, referenced, findings);
-            } else if (isUnknown(property, referenced)) {
-                String root = PropertyName.root(name);
-                String near = suggests && findings.size() < guesses ? nearest(name).orElse(null) : null;
-                findings.add(finding(Kind.UNKNOWN, property, "is unknown",
+        for (NamedProperty one : all) {
+            CheckedProperty known = find(one.name(), one.root());
+            if (known != null && !isEmptyGroup(one)) {
+                checkKnown(one.property(), one.name(), known, referenced, findings);
+            } else if (isUnknown(one, referenced)) {
+                String root = one.root();
+                String near = suggests && findings.size() < guesses ? nearest(one.name()).orElse(null) : null;
+                findings.add(finding(Kind.UNKNOWN, one.property(), "is unknown",
                         near == null ? "a property of the application" : "perhaps " + near, near,
-                        (uploaded.refuses() && uploadedRoots.contains(root))
-                                || (suppliedRefuses && suppliedRoots.contains(root))));
+                        (uploaded.refuses() && uploaded.index().roots.contains(root))
+                                || (suppliedRefuses && isSuppliedRoot(root))));
             }
         }
         return findings;
     }
 
-    private void checkKnown(DocumentProperty property, String name, CheckedProperty known, Set<String> referenced,
+    Optional<CheckFinding> firstWrongType(List<NamedProperty> all) {
+        List<CheckFinding> findings = new ArrayList<>();
+        for (NamedProperty one : all) {
+            CheckedProperty known = find(one.name(), one.root());
+            if (known != null) {
+                checkKnown(one.property(), one.name(), known, new ReadNames(), findings);
+            }
+        }
+        return findings.stream().filter(found -> found.kind() == Kind.WRONG_TYPE).findFirst();
+    }
+
+    private void checkKnown(DocumentProperty property, String name, CheckedProperty known, ReadNames referenced,
             List<CheckFinding> findings) {
         boolean isUploaded = uploaded.properties().containsKey(name);
         boolean refuses = isUploaded ? uploaded.refuses() : suppliedRefuses;
         String replacement = suggests ? known.replacement() : null;
         String instead = Objects.requireNonNullElse(replacement, "no such property");
         // A library may have dropped a property that the application still reads itself.
-        if (known.removed() && (isUploaded || !(names.contains(name) || referenced.contains(name)))) {
+        if (known.removed() && (isUploaded || !(names.has(name) || referenced.has(name)))) {
             findings.add(finding(Kind.REMOVED, property, "is not read any more", instead, replacement, refuses));
         } else if (known.deprecated()) {
             findings.add(finding(Kind.DEPRECATED, property, "is deprecated", instead, replacement, false));
@@ -162,9 +171,9 @@ final class KnownProperties {
                 property.path() + " " + problem, expected, replacement, rejects);
     }
 
-    private boolean isUnknown(DocumentProperty property, Set<String> referenced) {
-        String root = PropertyName.root(PropertyName.uniform(property.path()));
-        return (uploadedRoots.contains(root) || suppliedRoots.contains(root)) && !knows(property, referenced);
+    private boolean isUnknown(NamedProperty property, ReadNames referenced) {
+        return (uploaded.index().roots.contains(property.root()) || isSuppliedRoot(property.root()))
+                && !knows(property, referenced);
     }
 
     /** Returns whether the metadata covers all of a build. An upload may describe only one library. */
@@ -174,26 +183,31 @@ final class KnownProperties {
 
     /** Returns whether the application declares a property whose uniform name passes a test. */
     boolean declares(Predicate<String> test) {
-        return properties.keySet().stream().anyMatch(test);
+        return indexes().flatMap(index -> index.byName.keySet().stream()).anyMatch(test);
     }
 
     /** Returns whether code or a placeholder of the application names a property. */
-    boolean refersTo(DocumentProperty property, Set<String> referenced) {
-        String name = PropertyName.uniform(property.path());
-        return names.contains(name) || referenced.contains(name);
+    boolean refersTo(NamedProperty property, ReadNames referenced) {
+        return names.has(property.name()) || referenced.has(property.name());
     }
 
     /** Returns whether the application declares a property, or refers to it. */
-    boolean knows(DocumentProperty property, Set<String> referenced) {
-        String name = PropertyName.uniform(property.path());
-        Predicate<String> isRead = one -> names.contains(one) || referenced.contains(one);
-        if (properties.containsKey(name) || isRead.test(name) || isRead.test(name + ALL_BELOW)
-                || isEmptyGroup(name, property)) {
-            return true;
+    boolean knows(NamedProperty property, ReadNames referenced) {
+        String name = property.name();
+        return find(name, property.root()) != null || refersTo(property, referenced) || names.hasAllBelow(name)
+                || referenced.hasAllBelow(name) || isEmptyGroup(property)
+                || readsAllBelow(property.parent(), property.root(), referenced);
+    }
+
+    /** @param parent ends with a dot, unless it is empty */
+    private boolean readsAllBelow(String parent, String root, ReadNames referenced) {
+        if (!names.hasParents() && !referenced.hasParents() && !filesByRoot.containsKey(root)
+                && !uploaded.index().roots.contains(root)) {
+            return false;
         }
-        for (int dot = name.indexOf('.'); dot > 0 && dot < MAX_PREFIX_CHARACTERS; dot = name.indexOf('.', dot + 1)) {
-            String prefix = name.substring(0, dot);
-            if (isRead.test(prefix + ALL_BELOW) || isOpen(properties.get(prefix))) {
+        for (int dot = parent.indexOf('.'); dot > 0; dot = parent.indexOf('.', dot + 1)) {
+            String prefix = parent.substring(0, dot);
+            if (names.hasAllBelow(prefix) || referenced.hasAllBelow(prefix) || isOpen(find(prefix, root))) {
                 return true;
             }
         }
@@ -208,24 +222,12 @@ final class KnownProperties {
         return type == null || ValueTypes.isOpen(type);
     }
 
-    private boolean isEmptyGroup(String name, DocumentProperty property) {
-        String below = property.value().isEmpty() ? properties.ceilingKey(name + ".") : null;
-        return below != null && below.startsWith(name + ".");
-    }
-
-    /** Adds the names in placeholders. Of {@code ${a.b.${c}}} it is only known that it reads below {@code a.b}. */
-    static void addReferences(String text, Set<String> references) {
-        Matcher placeholder = PLACEHOLDER.matcher(text);
-        while (placeholder.find()) {
-            String name = PropertyName.uniform(placeholder.group(1));
-            references.add(placeholder.group(2) == null
-                    ? name
-                    : name.substring(0, Math.max(0, name.lastIndexOf('.'))) + ALL_BELOW);
-        }
+    private boolean isEmptyGroup(NamedProperty one) {
+        return one.property().value().isEmpty() && indexes().anyMatch(index -> index.hasBelow(one.name()));
     }
 
     private Optional<String> nearest(String name) {
-        return NearestName.among(properties.keySet(), name)
-                .map(uniform -> Objects.requireNonNull(properties.get(uniform)).name());
+        return NearestName.among(indexes().flatMap(index -> index.nearest(name).stream()).toList(), name)
+                .map(uniform -> Objects.requireNonNull(find(uniform, PropertyName.root(uniform))).name());
     }
 }

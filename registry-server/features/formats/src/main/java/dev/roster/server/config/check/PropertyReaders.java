@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds the applications whose code reads a property, by their metadata. Checks no access; for one response. */
 public final class PropertyReaders {
     private static final int MAX_NAMED = 5;
-    private static final String ALL_BELOW = ".*";
 
     private final ReadView view;
     private final String wanted;
@@ -62,7 +61,8 @@ public final class PropertyReaders {
         int read = 0;
         while (read < builds.size() && (read == 0 || names.isEmpty())) {
             Build build = builds.get(read++);
-            build.names().stream().filter(name -> matches(name.replace(ALL_BELOW, ""), name.endsWith(ALL_BELOW)))
+            build.names().stream()
+                    .filter(name -> matches(name.replace(ReadNames.ALL_BELOW, ""), name.endsWith(ReadNames.ALL_BELOW)))
                     .forEach(names::add);
             build.files().forEach(hash -> view.find(CheckKeys.file(namespace, hash)).ifPresent(file -> names
                     .addAll(inFiles.computeIfAbsent(hash, _ -> among(MetadataFile.read(file.value()).properties())))));

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ReaderFindings {
     private static final int MAX_NAMED = 3;
 
-    private final List<DocumentProperty> document;
+    private final List<NamedProperty> document;
     private final Map<Place, Usage> usages = new LinkedHashMap<>();
     private final List<String> applications = new ArrayList<>();
 
@@ -32,7 +31,7 @@ final class ReaderFindings {
 
     /** What the readers so far make of one property. */
     private static final class Usage {
-        final DocumentProperty property;
+        final NamedProperty property;
         final @Nullable Leftover leftover;
 
         /** With the applications that have found each. */
@@ -43,16 +42,19 @@ final class ReaderFindings {
         boolean mayBeUsed;
         boolean mayHaveClient;
 
-        Usage(DocumentProperty property, @Nullable Leftover leftover) {
+        Usage(NamedProperty property, @Nullable Leftover leftover) {
             this.property = property;
             this.leftover = leftover;
         }
     }
 
-    ReaderFindings(List<DocumentProperty> document, ItemReaders readers) {
+    ReaderFindings(List<NamedProperty> document, ItemReaders readers) {
         this.document = document;
-        document.forEach(one -> usages.put(new Place(one.line(), one.column(), one.path()),
-                new Usage(one, readers.leftovers().apply(one.path()).orElse(null))));
+        for (NamedProperty named : document) {
+            DocumentProperty one = named.property();
+            usages.put(new Place(one.line(), one.column(), one.path()),
+                    new Usage(named, readers.leftovers().apply(one.path()).orElse(null)));
+        }
     }
 
     boolean hasLeftovers() {
@@ -65,7 +67,7 @@ final class ReaderFindings {
      * @param referenced the names in the placeholders of the documents that it loads
      * @param readers how many will be added in all
      */
-    void add(String application, KnownProperties known, Set<String> referenced, int readers) {
+    void add(String application, KnownProperties known, ReadNames referenced, int readers) {
         applications.add(application);
         Map<Usage, Kind> absent = new HashMap<>();
         for (CheckFinding finding : known.check(document, referenced, readers)) {
@@ -135,7 +137,7 @@ final class ReaderFindings {
 
     private CheckFinding absence(Kind kind, Usage usage, String problem, String expected, @Nullable String replacement,
             @Nullable String formerClient) {
-        DocumentProperty property = usage.property;
+        DocumentProperty property = usage.property.property();
         return new CheckFinding(kind, property.line(), property.column(), property.path(),
                 property.path() + " " + problem, expected, replacement, false, applications, formerClient);
     }

@@ -10,6 +10,11 @@ package dev.roster.server.config.format;
  */
 public record DocumentError(int line, int column, String problem, String expected) {
 
+    /** Returns its approximate memory. */
+    public long bytes() {
+        return 32 + ParseCache.bytes(problem) + ParseCache.bytes(expected);
+    }
+
     /** Returns an error at a character offset of a text. Lines end with LF, CR LF or CR. */
     public static DocumentError at(String text, int offset, String problem, String expected) {
         int end = Math.min(offset, text.length());

@@ -43,6 +43,9 @@ public enum DocumentFormat {
 
     static final String TOO_MANY_VALUES = "found more than " + MAX_VALUES + " names and values";
 
+    private static final ParseCache.Reader<Optional<DocumentError>> FLAW = flaws(false);
+    private static final ParseCache.Reader<Optional<DocumentError>> STRICT_FLAW = flaws(true);
+
     /**
      * Validates a document.
      *
@@ -54,6 +57,15 @@ public enum DocumentFormat {
 
     /** Validates a document. Unless {@code uniqueKeys}, properties may repeat a key, as Spring Boot allows. */
     public Optional<DocumentError> check(String content, boolean uniqueKeys) {
+        return (uniqueKeys && this == PROPERTIES ? STRICT_FLAW : FLAW).read(this, content);
+    }
+
+    private static ParseCache.Reader<Optional<DocumentError>> flaws(boolean uniqueKeys) {
+        return new ParseCache.Reader<>((format, content) -> format.firstFlaw(content, uniqueKeys),
+                flaw -> flaw.map(DocumentError::bytes).orElse(0L));
+    }
+
+    private Optional<DocumentError> firstFlaw(String content, boolean uniqueKeys) {
         return loneSurrogate(content).or(() -> switch (this) {
             case YAML -> YamlCheck.firstFlaw(content);
             case PROPERTIES -> PropertiesCheck.firstFlaw(content, uniqueKeys);

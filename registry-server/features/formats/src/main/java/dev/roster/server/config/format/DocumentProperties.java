@@ -35,6 +35,12 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
      */
     public static final int MAX_NAME_CHARACTERS = 300 * MAX_PROPERTIES;
 
+    private static final ParseCache.Reader<DocumentProperties> READER = new ParseCache.Reader<>((format, content) -> {
+        Sink sink = new Sink(content);
+        boolean complete = read(format, content, sink);
+        return new DocumentProperties(sink.properties, complete);
+    }, DocumentProperties::bytes);
+
     public DocumentProperties {
         properties = List.copyOf(properties);
     }
@@ -45,9 +51,13 @@ public record DocumentProperties(List<DocumentProperty> properties, boolean comp
      * @throws IllegalArgumentException if its format does not allow it
      */
     public static DocumentProperties read(DocumentFormat format, String content) {
-        Sink sink = new Sink(content);
-        boolean complete = read(format, content, sink);
-        return new DocumentProperties(sink.properties, complete);
+        return READER.read(format, content);
+    }
+
+    /** Returns their approximate memory. */
+    public long bytes() {
+        return properties.stream().mapToLong(one -> 40 + ParseCache.bytes(one.path()) + ParseCache.bytes(one.value()))
+                .sum();
     }
 
     /** Feeds a document's properties to a sink and returns whether it accepted all of them. */

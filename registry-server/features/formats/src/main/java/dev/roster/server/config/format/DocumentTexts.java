@@ -18,6 +18,17 @@ import org.yaml.snakeyaml.nodes.Tag;
  * @param complete whether the whole document was looked at
  */
 public record DocumentTexts(List<DocumentText> texts, boolean complete) {
+    private static final ParseCache.Reader<Values> VALUES = new ParseCache.Reader<>((format, content) -> {
+        TextSink sink = new TextSink(content);
+        boolean complete = DocumentProperties.read(format, content, sink);
+        return new Values(List.copyOf(sink.values), complete);
+    }, read -> read.all.stream().mapToLong(one -> 24 + one.text.bytes()).sum());
+
+    private record Value(int document, DocumentText text) {}
+
+    /** @param all in the order of the properties, with a value for each of its aliases */
+    private record Values(List<Value> all, boolean complete) {}
+
     public DocumentTexts {
         texts = List.copyOf(texts);
     }
@@ -40,9 +51,14 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
 
     /** Like {@link #find}, by the property as well. */
     public static DocumentTexts select(DocumentFormat format, String content, Selector wanted) {
-        TextSink sink = new TextSink(content, wanted);
-        boolean complete = DocumentProperties.read(format, content, sink);
-        return new DocumentTexts(List.copyOf(sink.found.values()), complete);
+        Values values = VALUES.read(format, content);
+        SortedMap<Integer, DocumentText> found = new TreeMap<>();
+        for (Value one : values.all) {
+            if (wanted.test(one.document, one.text.path, one.text.value)) {
+                found.putIfAbsent(one.text.start, one.text);
+            }
+        }
+        return new DocumentTexts(List.copyOf(found.values()), values.complete);
     }
 
     /**
@@ -116,15 +132,12 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
                         .flatMap(entry -> Stream.concat(Stream.ofNullable(entry.keyNode()), leaves(entry.value())));
     }
 
-    /** Collects the matching values. */
+    /** Collects the values with their spans. */
     private static final class TextSink extends DocumentProperties.Sink {
+        private final List<Value> values = new ArrayList<>();
 
-        private final Selector wanted;
-        private final SortedMap<Integer, DocumentText> found = new TreeMap<>();
-
-        TextSink(String content, Selector wanted) {
+        TextSink(String content) {
             super(content);
-            this.wanted = wanted;
         }
 
         /** The list is replaced as a whole; the application splits it after decryption. */
@@ -136,10 +149,8 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
         @Override
         void add(int document, String path, String value, int start, int end) {
             super.add(document, path, value, start, end);
-            if (wanted.test(document, path, value)) {
-                found.putIfAbsent(start,
-                        new DocumentText(path, value, start, end, lines.line(start), lines.column(start)));
-            }
+            values.add(new Value(document,
+                    new DocumentText(path, value, start, end, lines.line(start), lines.column(start))));
         }
     }
 
@@ -159,6 +170,11 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
         /** Returns whether the text can be replaced in place. */
         public boolean hasPlace() {
             return end >= start;
+        }
+
+        /** Returns its approximate memory. */
+        public long bytes() {
+            return 40 + ParseCache.bytes(path) + ParseCache.bytes(value);
         }
     }
 }

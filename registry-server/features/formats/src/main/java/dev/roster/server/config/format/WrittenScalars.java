@@ -23,7 +23,7 @@ public final class WrittenScalars {
                 copied = scalar.end();
             }
         }
-        return quoted.append(yaml, copied, yaml.length()).toString();
+        return copied == 0 ? yaml : quoted.append(yaml, copied, yaml.length()).toString();
     }
 
     private static Stream<SourceNode> converted(SourceNode node) {

@@ -45,6 +45,10 @@ final class YamlSource {
 
     /** Returns the top node of each document, which is a scalar if the document is empty. */
     static List<SourceNode> read(String content) {
+        return ParseCache.briefly(content, YamlSource.class, () -> parse(content));
+    }
+
+    private static List<SourceNode> parse(String content) {
         YamlSource source = new YamlSource(content);
         List<SourceNode> documents = new ArrayList<>();
         while (!source.parser.checkEvent(Event.ID.StreamEnd)) {
@@ -52,7 +56,7 @@ final class YamlSource {
                 documents.add(source.node(top));
             }
         }
-        return documents;
+        return List.copyOf(documents);
     }
 
     private SourceNode node(Event event) {

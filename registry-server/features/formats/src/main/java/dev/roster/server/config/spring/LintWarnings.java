@@ -4,6 +4,7 @@ import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
+import dev.roster.server.config.format.ParseCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +43,10 @@ public final class LintWarnings {
     private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9]{0,100}_[A-Z0-9_]{1,200}");
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(\\w+)");
 
+    private static final ParseCache.Reader<List<DocumentError>> ALL = new ParseCache.Reader<>(
+            (format, content) -> List.copyOf(find(format, content)),
+            found -> found.stream().mapToLong(DocumentError::bytes).sum());
+
     private LintWarnings() {}
 
     /** Returns the first warnings for a publishable document. */
@@ -51,6 +56,10 @@ public final class LintWarnings {
 
     /** Returns them without that limit, for a caller that selects among them. */
     public static List<DocumentError> all(DocumentFormat format, String content) {
+        return ALL.read(format, content);
+    }
+
+    private static List<DocumentError> find(DocumentFormat format, String content) {
         List<DocumentError> found = new ArrayList<>(format.surprises(content));
         if (!SPRING.matcher(content).find() && !UPPER_SNAKE.matcher(content).find()) {
             return found;

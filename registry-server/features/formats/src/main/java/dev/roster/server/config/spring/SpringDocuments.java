@@ -5,6 +5,7 @@ import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.format.WrittenScalars;
 import dev.roster.server.config.spring.SpringDocument.TypedValue;
 import java.io.IOException;
@@ -38,15 +39,22 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
     /** Without aliases, the names in such a text take a megabyte or two at most. */
     private static final int SHORT_CHARACTERS = 4096;
 
+    private static final int TEXT_BYTES = 500;
+    private static final int PROPERTY_BYTES = 320;
+
+    private static final ParseCache.Reader<SpringDocuments> READER = new ParseCache.Reader<>(SpringDocuments::parse,
+            SpringDocuments::bytes);
+
     public SpringDocuments {
         documents = List.copyOf(documents);
     }
 
     /** Loads a text. */
     public static SpringDocuments load(DocumentFormat format, String content) {
-        if (!hasProperties(format)) {
-            return NONE;
-        }
+        return hasProperties(format) ? READER.read(format, content) : NONE;
+    }
+
+    private static SpringDocuments parse(DocumentFormat format, String content) {
         try {
             // Boot's loaders are unbounded, so measure alias expansion first.
             DocumentProperties places = DocumentProperties.read(format, content);
@@ -88,6 +96,12 @@ public record SpringDocuments(List<SpringDocument> documents, boolean complete, 
 
     private static boolean hasProperties(DocumentFormat format) {
         return format == DocumentFormat.YAML || format == DocumentFormat.PROPERTIES || format == DocumentFormat.JSON;
+    }
+
+    /** Returns their approximate memory. */
+    public long bytes() {
+        return documents.stream().mapToLong(document -> TEXT_BYTES + document.properties().values().stream()
+                .mapToLong(one -> PROPERTY_BYTES + 2L * one.path().length() + one.value().length()).sum()).sum();
     }
 
     /** Returns how many properties there are. */

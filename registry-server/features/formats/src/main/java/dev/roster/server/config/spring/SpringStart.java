@@ -3,6 +3,7 @@ package dev.roster.server.config.spring;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperty;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.spring.BootRun.FailedException;
 import dev.roster.server.config.spring.DocumentSource.Budget;
 import java.util.ArrayList;
@@ -40,6 +41,9 @@ public final class SpringStart {
             .of("spring.config.activate.on-cloud-platform");
     private static final ConfigurationPropertyName PROFILE = ConfigurationPropertyName
             .of("spring.config.activate.on-profile");
+
+    private static final ParseCache.Reader<Optional<DocumentError>> FLAW = new ParseCache.Reader<>(
+            SpringStart::findFlaw, flaw -> flaw.map(DocumentError::bytes).orElse(0L));
 
     private SpringStart() {}
 
@@ -96,6 +100,10 @@ public final class SpringStart {
      * @param content a syntactically valid text
      */
     public static Optional<DocumentError> firstFlaw(DocumentFormat format, String content) {
+        return FLAW.read(format, content);
+    }
+
+    private static Optional<DocumentError> findFlaw(DocumentFormat format, String content) {
         if (SimpleText.matches(format, content) || SpringDocuments.isPlainlyReadable(format, content)) {
             return Optional.empty();
         }

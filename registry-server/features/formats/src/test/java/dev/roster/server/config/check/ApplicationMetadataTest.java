@@ -122,7 +122,7 @@ class ApplicationMetadataTest {
     void isKeptAsItIs() {
         ApplicationMetadata read = ApplicationMetadata.read(metadata.write());
 
-        assertThat(read).isEqualTo(metadata);
+        assertThat(read).usingRecursiveComparison().isEqualTo(metadata);
         assertThat(ApplicationMetadata.merge(read.properties(),
                 ApplicationMetadata.parse("{\"properties\":[{\"name\":\"x\"}]}"))).hasSize(9);
     }

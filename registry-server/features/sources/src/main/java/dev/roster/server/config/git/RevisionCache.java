@@ -8,6 +8,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.git.Fetch.Cause;
 import dev.roster.server.config.git.Fetch.FailedException;
 import dev.roster.server.config.git.FileContents.Usable;
@@ -143,7 +144,7 @@ public final class RevisionCache implements GitRevisions {
                                 new ReleaseEntry(1, Action.PUBLISHED, file.publication().format(),
                                         Sha256.hex(file.sealed()), null, null, Instant.EPOCH, "(git)",
                                         0),
-                                file.sealed()));
+                                ParseCache.stored(file.sealed())));
                 size += 2L * file.sealed().length();
             } else if (slot.hasProperties()) {
                 unavailable.add(path);

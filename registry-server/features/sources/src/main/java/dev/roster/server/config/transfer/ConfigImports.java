@@ -17,6 +17,7 @@ import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.check.ItemSchemas;
+import dev.roster.server.config.secret.DocumentSecrets;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
@@ -144,8 +145,9 @@ public final class ConfigImports {
             if (release == null) {
                 continue;
             }
+            findings.secrets().putAll(secretsOf(caller, release));
             findings.add(key.toString(), key.name().value(), null, new Found(release.entry().format(),
-                    marked(caller, release), ItemNotes.read(seen, key),
+                    release.content(), ItemNotes.read(seen, key),
                     "item " + key + ", version " + release.entry().version(), SpecificProperties.read(seen, key)));
             String schema = ItemSchemas.read(seen, from, key.name().value()).text();
             if (!schema.isEmpty()) {
@@ -156,12 +158,13 @@ public final class ConfigImports {
                 options, progress);
     }
 
-    /** Returns a document for re-encryption. Needs access to its secrets, as others may read them in the target. */
-    private String marked(Caller caller, Release release) {
+    /** Returns the secrets of a document for re-encryption. Needs access to them, as others may read them in the target. */
+    private Map<String, String> secretsOf(Caller caller, Release release) {
         if (SecretText.hasToken(release.content())) {
             caller.requireSecrets(release.item().namespace(), "item " + release.item());
         }
-        return vault.mark(release.item().secretPlace(), release.entry().format(), release.content());
+        return DocumentSecrets.decrypt(vault, release.item().secretPlace(), release.entry().format(),
+                release.content());
     }
 
     private ImportReport bring(Caller caller, NamespaceName to, ArchiveReader.Reading reading, ImportOptions options,
@@ -174,14 +177,16 @@ public final class ConfigImports {
 
         findings.warn(one -> ImportChecks.warnings(view, new ItemKey(to, one.name()), one.publication()));
         ImportPlan seen = plan(caller, view, to, findings, options);
-        if (ImportChecks.rejectEntries(releases.judge(view, caller), seen, findings)) {
+        WriteRules.Judge judge = releases.judge(view, caller);
+        if (ImportChecks.rejectEntries(judge, seen, findings)) {
             seen = plan(caller, view, to, findings, options);
         }
         ImportChecks.selectSchemas(view, caller, to, findings);
         Reports reports = new Reports(to, reading, options.preview());
         if (options.preview()) {
             return reports.of(seen, List.of(), view.revision().value(), null,
-                    seen.documents(new ConfigView(view), options.documentsOf(), preview(caller, view, seen.changes())));
+                    seen.documents(new ConfigView(view), options.documentsOf(),
+                            preview(caller, judge, seen.changes())));
         }
         if (findings.malformed() > 0 && !options.skipMalformed()) {
             throw new MalformedImportException(reports.of(seen, List.of(), view.revision().value()));
@@ -193,10 +198,10 @@ public final class ConfigImports {
     }
 
     /** A preview serves an import that publishes and one that creates a change set, so it assumes the review. */
-    private Map<ItemKey, String> preview(Caller caller, ReadView view, List<ItemChange> changes) {
+    private Map<ItemKey, String> preview(Caller caller, WriteRules.Judge judge, List<ItemChange> changes) {
         return changes.isEmpty()
                 ? Map.of()
-                : releases.preview(view, _ -> new ChangePlan(caller, changes, List.of(), _ -> List.of(),
+                : releases.preview(judge, new ChangePlan(caller, changes, List.of(), _ -> List.of(),
                         ChangePlan.Size.PARTS).exempt(WriteRules.Exemption.APPROVED))
                         .stream().collect(Collectors.toMap(Release::item, Release::content));
     }
@@ -282,6 +287,7 @@ public final class ConfigImports {
         placed.stream().filter(one -> !findings.has(one.name()))
                 .forEach(one -> caller.require(Role.EDITOR, new ItemKey(to, one.name()).place()));
         return ImportPlan.of(new ConfigView(view), to, placed, options.conflict(), findings.isCopyInto(to),
+                findings.secrets(),
                 release -> caller.readsSecrets(to) ? markedIfReadable(release) : release.content());
     }
 

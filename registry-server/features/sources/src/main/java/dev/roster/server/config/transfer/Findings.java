@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class Findings {
     private final SortedMap<ItemName, Candidate> candidates = new TreeMap<>();
     private final Map<ItemName, String> schemas = new TreeMap<>();
+    private final Map<String, String> secrets = new HashMap<>();
     private final List<ImportedItem> rest = new ArrayList<>();
     private final List<FileDocument> invalid = new ArrayList<>();
     private final @Nullable String comment;
@@ -177,6 +178,11 @@ final class Findings {
         } catch (InvalidArgumentException e) {
             addFlaw(entry, name, ImportError.of("has the " + e.field() + " " + e.value(), e.expected()));
         }
+    }
+
+    /** Returns the plaintext of the encrypted secrets that are copied, in a modifiable map. It must never be exposed. */
+    Map<String, String> secrets() {
+        return secrets;
     }
 
     /** Returns the schemas by item, in a modifiable map. */

@@ -82,20 +82,23 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
      * Compares the candidates with the existing items.
      *
      * @param isCopy whether they come from another namespace, and so must keep the secrets of this one
+     * @param secrets the plaintext of the candidates' encrypted secrets. It is put in last, since the work on a text with
+     *     plaintext cannot be cached
      * @param marked returns an item's document with its secrets decrypted and marked
      */
     static ImportPlan of(ConfigView view, NamespaceName to, Collection<Candidate> candidates, ConflictChoice choice,
-            boolean isCopy, Function<Release, String> marked) {
+            boolean isCopy, Map<String, String> secrets, Function<Release, String> marked) {
         List<Step> steps = new ArrayList<>(candidates.size());
         CopyGuard guard = new CopyGuard(view);
         for (Candidate found : candidates) {
             ItemKey key = new ItemKey(to, found.name());
             Candidate candidate = found.keeping(view.flagStops(key));
             Release release = view.findRelease(key).orElse(null);
-            Outcome outcome = outcome(candidate, release, choice, marked);
+            Outcome outcome = outcome(candidate, release, choice, secrets, marked);
             if (isCopy && outcome != Outcome.UNCHANGED) {
                 Publication document = candidate.publication();
-                CopyGuard.Copy copy = guard.copy(key, new ItemUndo.Text(document.format(), document.content()))
+                CopyGuard.Copy copy = guard
+                        .copy(key, new ItemUndo.Text(document.format(), document.content()), secrets.keySet())
                         .orElse(null);
                 if (copy == null) {
                     candidate = candidate.with(document, "; skipped, because the secrets here cannot be kept in it");
@@ -104,22 +107,25 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
                     candidate = candidate.with(
                             new Publication(copy.text().format(), copy.text().content(), document.comment(), false),
                             copy.remark());
-                    if (outcome(candidate, release, choice, marked) == Outcome.UNCHANGED) {
+                    if (outcome(candidate, release, choice, secrets, marked) == Outcome.UNCHANGED) {
                         outcome = Outcome.SKIPPED;
                     }
                 }
             }
-            steps.add(new Step(candidate, key, outcome, release == null ? null : release.entry()));
+            steps.add(new Step(outcome == Outcome.UNCHANGED
+                    ? candidate
+                    : candidate.with(candidate.publication().with(candidate.marked(secrets)), ""), key, outcome,
+                    release == null ? null : release.entry()));
         }
         return new ImportPlan(steps, choice);
     }
 
     private static Outcome outcome(Candidate candidate, @Nullable Release release, ConflictChoice choice,
-            Function<Release, String> marked) {
+            Map<String, String> secrets, Function<Release, String> marked) {
         if (release == null) {
             return Outcome.CREATED;
         }
-        String content = candidate.publication().content();
+        String content = candidate.marked(secrets);
         String present = content.contains(SecretText.MARK) ? marked.apply(release) : release.content();
         if (release.entry().format() == candidate.publication().format()
                 && unmarked(content).equals(unmarked(present))) {
@@ -283,6 +289,12 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
                     ? this
                     : with(publication.with(stops.keepDisabled(publication.content(), killed)),
                             "; keeps disabled: " + String.join(", ", killed));
+        }
+
+        String marked(Map<String, String> secrets) {
+            return SecretText.hasToken(publication.content())
+                    ? DocumentSecrets.mark(publication.format(), publication.content(), secrets)
+                    : publication.content();
         }
 
         Candidate with(Publication document, String remark) {
