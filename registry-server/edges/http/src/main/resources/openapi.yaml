@@ -3377,6 +3377,49 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/config-replacements:
+    post:
+      operationId: previewConfigReplacement
+      tags: [configuration]
+      summary: Preview the replacement of a value in all items
+      description: |
+        Stores nothing. Returns the new texts of as many items as one change set holds, among those that the caller may read. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReplacementRequest'}
+            example: {replace: {value: Hello, with: Hi}}
+      responses:
+        '200':
+          description: The edited items
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ReplacementPreview'}
+              example:
+                items:
+                  - name: orders
+                    version: 3
+                    format: yaml
+                    edited: {content: "greeting: Hi\n", conflicts: 0, replaced: 1, places: [{line: 1, left: 'greeting: ', right: ''}]}
+                    mayNeedRestart: false
+                similar: 0
+                rejected: []
+                complete: true
+                rejections: []
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/VersionNotFound'}
+        '409': {$ref: '#/components/responses/PropertyNotEditable'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/configs/{item}/property-history:
     get:
       operationId: getConfigPropertyHistory
@@ -12892,6 +12935,36 @@ components:
         replace: {$ref: '#/components/schemas/TextEditReplace'}
         merge: {$ref: '#/components/schemas/TextEditMerge'}
         flags: {$ref: '#/components/schemas/TextEditFlags'}
+    ReplacementRequest:
+      type: object
+      additionalProperties: false
+      description: Needs `replace`
+      properties:
+        replace: {$ref: '#/components/schemas/TextEditReplace'}
+        after: {type: string, description: The `next` of the response before}
+        versions:
+          type: object
+          additionalProperties: {type: integer, format: int64}
+          description: The only items to take, each with its version. The request fails if the value cannot be replaced in one.
+    ReplacementPreview:
+      type: object
+      required: [items, similar, rejected, complete, rejections]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ReplacedItem'}}
+        similar: {type: integer, format: int32, description: 'How many more have the value in another case, within a longer word, or outside values'}
+        rejected: {type: array, items: {type: string}, description: The items in which it cannot be replaced}
+        next: {type: string, description: The item to go on behind; absent if all were looked at}
+        complete: {type: boolean, description: False if the search was given up before its end}
+        rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}}
+    ReplacedItem:
+      type: object
+      required: [name, version, format, edited, mayNeedRestart]
+      properties:
+        name: {type: string}
+        version: {type: integer, format: int64, description: The version that was edited}
+        format: {$ref: '#/components/schemas/ConfigFormat'}
+        edited: {$ref: '#/components/schemas/EditedText'}
+        mayNeedRestart: {type: boolean, description: False if no client reports or expects that a property needs a restart. A check names them.}
     EditedText:
       type: object
       required: [content, conflicts, replaced, places]

@@ -3,7 +3,7 @@ package dev.roster.console.changes;
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetRequest;
 import dev.roster.api.config.ConfigChangeRequest;
-import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ReplacementPreview;
 import dev.roster.api.security.Permission;
 import dev.roster.client.ApiCall;
 import dev.roster.console.editor.Impact;
@@ -15,10 +15,10 @@ import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -45,17 +45,19 @@ class ReplaceController {
         rights.require(Permission.EDIT_ITEMS, ns, "");
         model.addAttribute("changing", wish.changes());
         if (wish.valid()) {
-            Occurrences found = Occurrences.find(ns, wish, rights, api);
-            model.addAttribute("found", found).addAttribute("impact",
-                    wish.changes() ? impact(ns, found, api) : Impact.NONE);
+            ReplacementPreview preview = wish.in(ns, null, api);
+            Predicate<String> editable = item -> rights.may(Permission.EDIT_ITEMS, ns, item);
+            model.addAttribute("found", Occurrences.of(preview, editable)).addAttribute("impact",
+                    wish.changes() ? impact(ns, preview, editable, api) : Impact.NONE);
         }
         return "console/changes/replace";
     }
 
-    private static Impact impact(String ns, Occurrences found, Api api) {
-        return Impact.of(api, ns, found.items().stream().filter(Occurrences.Item::editable)
-                .map(item -> new Impact.Document(item.name(), null, () -> Optional.of(item.edited().content())))
-                .toList());
+    private static Impact impact(String ns, ReplacementPreview preview, Predicate<String> editable, Api api) {
+        return Impact.of(api, ns, preview.rejections().stream().filter(one -> editable.test(one.item())).toList(),
+                preview.items().stream().filter(item -> item.mayNeedRestart() && editable.test(item.name()))
+                        .map(item -> new Impact.Document(item.name(), item.format(), item.edited().content()))
+                        .toList());
     }
 
     @PostMapping
@@ -88,25 +90,19 @@ class ReplaceController {
 
     /** None if they are more than a change set holds. An item that has changed since the preview gets a draft that says so. */
     private static List<ConfigChangeRequest> drafts(String ns, Replacement replacement, List<String> items, Api api) {
-        if (!replacement.valid() || items.size() > Occurrences.MAX_ITEMS) {
+        Map<String, Long> versions = items.stream().map(CHOSEN::matcher).filter(Matcher::matches).collect(
+                Collectors.toMap(chosen -> chosen.group(1), chosen -> Long.valueOf(chosen.group(2)),
+                        (_, last) -> last));
+        if (!replacement.valid() || versions.isEmpty()) {
             return List.of();
         }
-        Map<String, ConfigChangeRequest> drafts = new TreeMap<>();
-        long bytes = 0;
-        for (Matcher chosen : items.stream().map(CHOSEN::matcher).filter(Matcher::matches).toList()) {
-            ConfigItem item = api.ask(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions/{version}", ns,
-                    chosen.group(1), chosen.group(2)).query("secrets", "cipher"), ConfigItem.class);
-            String content = replacement.in(item, ns, api).content();
-            bytes += Occurrences.bytes(content);
-            if (bytes > Occurrences.MAX_BYTES) {
-                return List.of();
-            }
-            drafts.put(item.name(),
-                    new ConfigChangeRequest(item.name(), ConfigChangeRequest.Action.PUBLISH, item.version(),
-                            item.format(),
-                            content, null, null));
-        }
-        return List.copyOf(drafts.values());
+        ReplacementPreview preview = replacement.in(ns, versions, api);
+        return preview.next() != null
+                ? List.of()
+                : preview.items().stream().map(item -> new ConfigChangeRequest(item.name(),
+                        ConfigChangeRequest.Action.PUBLISH, item.version(), item.format(), item.edited().content(),
+                        null,
+                        null)).toList();
     }
 
     private static @Nullable String refused(List<ConfigChangeRequest> drafts, RefusedException e) {

@@ -1,10 +1,11 @@
 package dev.roster.console.changes;
 
-import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.EditedText;
+import dev.roster.api.config.ReplacementPreview;
+import dev.roster.api.config.ReplacementRequest;
 import dev.roster.api.config.TextEditRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +36,11 @@ record Replacement(String value, @Nullable String with, Boolean inside, String a
         return with != null && !with.equals(value);
     }
 
-    EditedText in(ConfigItem item, String ns, Api api) {
-        return api.ask(ApiCall.post("/namespaces/{namespace}/configs/{item}/text-edits", ns, item.name())
-                .body(new TextEditRequest(item.format(), item.content(),
-                        new TextEditRequest.Replace(value, with == null ? value : with, inside), null, null)),
-                EditedText.class);
+    /** @param versions the only items to take; null for all that have the value */
+    ReplacementPreview in(String ns, @Nullable Map<String, Long> versions, Api api) {
+        return api.ask(ApiCall.post("/namespaces/{namespace}/config-replacements", ns).readOnly()
+                .body(new ReplacementRequest(new TextEditRequest.Replace(value, with == null ? value : with, inside),
+                        after, versions)),
+                ReplacementPreview.class);
     }
 }

@@ -138,6 +138,9 @@ import dev.roster.api.config.PublishRulesRequest;
 import dev.roster.api.config.PublishedConfig;
 import dev.roster.api.config.PublishedDraft;
 import dev.roster.api.config.PurgedVersions;
+import dev.roster.api.config.ReplacedItem;
+import dev.roster.api.config.ReplacementPreview;
+import dev.roster.api.config.ReplacementRequest;
 import dev.roster.api.config.RequiredProperty;
 import dev.roster.api.config.ReviewRequest;
 import dev.roster.api.config.RollbackRequest;
@@ -356,7 +359,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ItemVersion.class, EncryptPasswordsRequest.class, EncryptedPasswords.class, ConfigHistoryPolicy.class,
             HistoryPurge.class, PurgedVersions.class,
             ItemProperties.class, ItemProperty.class, PropertyEditRequest.class, PropertyEditsRequest.class,
-            PropertyHistory.class, PropertyVersion.class, TextEditRequest.class, ConfigFileList.class, EditedText.class,
+            PropertyHistory.class, PropertyVersion.class, TextEditRequest.class, ReplacementRequest.class,
+            ReplacementPreview.class, ReplacedItem.class, ConfigFileList.class, EditedText.class,
             ConfigHistoryPolicyRequest.class,
             ConfigHit.class, ConfigImportItem.class, ConfigImportReport.class, ConfigImportRun.class, ConfigItem.class,
             ConfigMetadata.class, SuppliedMetadata.class, MetadataBuild.class, MetadataManifestRequest.class,

@@ -25,6 +25,7 @@ import dev.roster.server.config.effective.ApplicationVersions;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.effective.Explanations;
+import dev.roster.server.config.effective.Replacements;
 import dev.roster.server.config.git.GitFiles;
 import dev.roster.server.config.gray.PlannedGrayReleases;
 import dev.roster.server.config.password.PublishedPasswords;
@@ -59,7 +60,8 @@ import org.springframework.context.annotation.Import;
 
 /** The configuration center: items, versions, checks, change sets, import and export. */
 @Configuration(proxyBeanMethods = false)
-@Import({NamespaceRules.class, Emergencies.class, ConfigSearch.class, Explanations.class, PropertyTables.class,
+@Import({NamespaceRules.class, Emergencies.class, ConfigSearch.class, Replacements.class, Explanations.class,
+        PropertyTables.class,
         PropertyHistories.class,
         HistoryPolicies.class, HistoryPurges.class, ItemNotes.class,
         ConfigChecks.class, ApplicationMetadatas.class, ItemSchemas.class, ConfigExports.class, FileDocuments.class,

@@ -36,6 +36,7 @@ class HandlerRulesTest extends ServerTest {
             "/api/flags/{namespace}/{sets}/ofrep/v1/evaluate/flags",
             "/api/flags/{namespace}/{sets}/ofrep/v1/evaluate/flags/{*path}",
             "/api/v1/namespaces/{namespace}/config-metadata/{application}/supplied/forecast",
+            "/api/v1/namespaces/{namespace}/config-replacements",
             "/api/v1/namespaces/{namespace}/configs/{item}/text-edits",
             "/api/v1/namespaces/{namespace}/configs/{item}/property-edits");
 

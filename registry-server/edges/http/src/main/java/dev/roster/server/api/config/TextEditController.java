@@ -43,7 +43,7 @@ final class TextEditController {
                 .filter(Objects::nonNull).toList();
         return ResponseEntity.ok().header(HttpHeaders.CACHE_CONTROL, "no-store")
                 .body(switch (edits.size() == 1 ? edits.getFirst() : request) {
-                    case TextEditRequest.Replace replace -> replace(format, content, replace);
+                    case TextEditRequest.Replace replace -> edited(replacement(format, replace).in(content));
                     case TextEditRequest.Merge merge -> merge(format, content, merge);
                     case TextEditRequest.Flags flags -> flags(format, content, flags);
                     default -> throw ProblemException.invalidArgument("body", edits.size() + " edits",
@@ -62,9 +62,12 @@ final class TextEditController {
                 flags.json() == null ? null : text("flags.json", flags.json())), 0, 0, List.of());
     }
 
-    private static EditedText replace(DocumentFormat format, String content, TextEditRequest.Replace replace) {
-        ValueReplacement.Result result = new ValueReplacement(format, required("replace.value", replace.value()),
-                required("replace.with", replace.with()), Boolean.TRUE.equals(replace.inside())).in(content);
+    static ValueReplacement replacement(DocumentFormat format, TextEditRequest.Replace replace) {
+        return new ValueReplacement(format, required("replace.value", replace.value()),
+                required("replace.with", replace.with()), Boolean.TRUE.equals(replace.inside()));
+    }
+
+    static EditedText edited(ValueReplacement.Result result) {
         return new EditedText(result.content(), 0, result.count(), result.places().stream()
                 .map(place -> new EditedText.Place(place.line(), place.left(), place.right())).toList());
     }
@@ -76,7 +79,7 @@ final class TextEditController {
         return required(field, text);
     }
 
-    private static <T> T required(String field, @Nullable T value) {
+    static <T> T required(String field, @Nullable T value) {
         if (value == null) {
             throw ProblemException.invalidArgument(field, null, "a value");
         }

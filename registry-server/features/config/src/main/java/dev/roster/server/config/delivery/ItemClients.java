@@ -118,13 +118,16 @@ public final class ItemClients {
     /** An application that subscribes to an item, with its profiles ordered by name. */
     public record Reader(String application, List<String> profiles) {}
 
+    /** Returns as many subscribers as can be listed; none for an item that does not exist. */
+    public List<Client> listed(Caller caller, ItemKey item) {
+        return new ConfigView(store.view()).currentSince(item).isEmpty()
+                ? List.of()
+                : list(caller, item, "", null, MAX_CLIENTS).named();
+    }
+
     /** Counts an item's listed subscribers by application, for the most frequent ones. */
-    @SuppressWarnings("MixedMutabilityReturnType")
     public Map<String, Integer> byApplication(Caller caller, ItemKey item) {
-        if (new ConfigView(store.view()).currentSince(item).isEmpty()) {
-            return Map.of();
-        }
-        return list(caller, item, "", null, MAX_CLIENTS).named().stream()
+        return listed(caller, item).stream()
                 .flatMap(one -> Stream.ofNullable(one.application()))
                 .collect(Collectors.toMap(name -> name, _ -> 1, Integer::sum)).entrySet().stream()
                 .sorted(Map.Entry.<String, Integer>comparingByValue().reversed()).limit(MAX_APPLICATIONS)

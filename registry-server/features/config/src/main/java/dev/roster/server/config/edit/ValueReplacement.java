@@ -9,6 +9,7 @@ import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.LineIndex;
+import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.format.SourceNode;
 import dev.roster.server.config.format.SourceNode.Style;
 import dev.roster.server.config.format.TextQuotes;
@@ -34,6 +35,11 @@ public final class ValueReplacement {
             "(?s)<!--.*?-->|<\\?.*?\\?>|<!\\[CDATA\\[(.*?)]]>|(<(?:[^>\"']++|\"[^\"]*+\"|'[^']*+')*+>)|[^<]++");
     private static final Pattern XML_ATTRIBUTE = Pattern.compile("\"[^\"]*+\"|'[^']*+'");
 
+    private static final Pattern NO_BLANKS = Pattern.compile("\\S+");
+
+    private static final ParseCache.Reader<List<Value>> VALUES = new ParseCache.Reader<>(ValueReplacement::findValues,
+            values -> values.stream().mapToLong(one -> 32 + 2 * ParseCache.bytes(one.written)).sum());
+
     private final DocumentFormat format;
     private final String value;
     private final String with;
@@ -47,8 +53,12 @@ public final class ValueReplacement {
      */
     private record Value(int start, int end, Style style, String text, String written) {}
 
-    /** The new text, with the number of replacements and the first of their places. */
-    public record Result(String content, int count, List<Place> places) {}
+    /**
+     * The new text, with the number of replacements and the first of their places.
+     *
+     * @param properties the names of those whose values have changed
+     */
+    public record Result(String content, int count, List<Place> places, List<String> properties) {}
 
     /** Where a replaced value stood, with what its line has to the left and the right of it. */
     public record Place(int line, String left, String right) {}
@@ -77,7 +87,8 @@ public final class ValueReplacement {
     */
     public Result in(String content) {
         List<Value> values = values(content);
-        List<Value> hits = values.stream().filter(one -> matches(one.written).findAny().isPresent()).toList();
+        List<Value> hits = values.stream()
+                .filter(one -> one.written.contains(value) && matches(one.written).findAny().isPresent()).toList();
         int count = hits.stream().mapToInt(one -> (int) matches(one.written).count()).sum();
         if (content.length() + (long) count * (with.length() - value.length()) > Publication.MAX_CONTENT_BYTES) {
             throw new InvalidArgumentException("replace.with", with,
@@ -92,7 +103,15 @@ public final class ValueReplacement {
                 .orElseThrow(() -> new PropertyEditException(Reason.LAYOUT, ""));
         LineIndex lines = new LineIndex(content);
         return new Result(result, count,
-                hits.stream().flatMap(hit -> places(content, lines, hit)).limit(MAX_PLACES).toList());
+                hits.stream().flatMap(hit -> places(content, lines, hit)).limit(MAX_PLACES).toList(),
+                changed(content, result));
+    }
+
+    private List<String> changed(String content, String result) {
+        List<DocumentProperty> before = DocumentProperties.read(format, content).properties();
+        List<DocumentProperty> after = DocumentProperties.read(format, result).properties();
+        return IntStream.range(0, before.size()).filter(i -> !before.get(i).value().equals(after.get(i).value()))
+                .mapToObj(i -> before.get(i).path()).distinct().toList();
     }
 
     /** Replacing in the source keeps quotes, escapes and line breaks. Where that gives another value, it is written anew. */
@@ -138,9 +157,13 @@ public final class ValueReplacement {
         if (format.check(content, false).isPresent()) {
             throw new PropertyEditException(Reason.UNREADABLE, "");
         }
+        return VALUES.read(format, content);
+    }
+
+    private static List<Value> findValues(DocumentFormat format, String content) {
         return switch (format) {
             case YAML, JSON, PROPERTIES ->
-                SourceNode.documents(format, content).stream().flatMap(root -> values(content, root)).toList();
+                SourceNode.documents(format, content).stream().flatMap(root -> values(format, content, root)).toList();
             case TOML -> DocumentTexts.find(format, content, _ -> true).texts().stream()
                     .map(one -> new Value(one.start(), one.end(), Style.PLAIN, one.value(), one.value())).toList();
             case XML -> XML_MARKUP.matcher(content).results().flatMap(part -> xmlValues(content, part)).toList();
@@ -148,13 +171,13 @@ public final class ValueReplacement {
         };
     }
 
-    private Stream<Value> values(String content, SourceNode node) {
+    private static Stream<Value> values(DocumentFormat format, String content, SourceNode node) {
         if (node.isMapping() || node.isList() || node.style() == Style.ALIAS) {
-            return node.entries().stream().flatMap(entry -> values(content, entry.value()));
+            return node.entries().stream().flatMap(entry -> values(format, content, entry.value()));
         }
         String source = content.substring(node.valueStart(), node.end());
         boolean converted = format != DocumentFormat.PROPERTIES && node.style() == Style.PLAIN
-                && source.matches("\\S+");
+                && !source.equals(node.text()) && NO_BLANKS.matcher(source).matches();
         return Stream.of(
                 new Value(node.valueStart(), node.end(), node.style(), node.text(), converted ? source : node.text()));
     }
@@ -200,7 +223,9 @@ public final class ValueReplacement {
     }
 
     private String replace(String text, String replacement) {
-        return pattern.matcher(text)
-                .replaceAll(match -> match.group(1) == null ? "$0" : Matcher.quoteReplacement(replacement));
+        return !text.contains(value)
+                ? text
+                : pattern.matcher(text)
+                        .replaceAll(match -> match.group(1) == null ? "$0" : Matcher.quoteReplacement(replacement));
     }
 }
