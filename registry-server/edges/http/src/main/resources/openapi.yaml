@@ -2634,6 +2634,75 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/config-reads:
+    post:
+      operationId: readConfigBatch
+      tags: [configuration]
+      summary: Read and check many items
+      description: |
+        Responds to each read as its operation does. These are allowed: `getConfig`, `listConfigVersions`, `getConfigVersion`,
+        `listGrayReleases`, `getGrayRelease`, `getDraft`, `checkConfig` and `readConfigFiles`. The reads may see different revisions.
+        The results end early after 32 MiB, or before a read that failed with 429 or 5xx; send the other reads again. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConfigReadsRequest'}
+            example:
+              reads:
+                - {method: GET, target: /configs/orders/gray-releases}
+      responses:
+        '200':
+          description: The results of the first reads, in order, and at least one
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConfigReadResults'}
+              example:
+                results:
+                  - body: {revision: 42, items: []}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/config-labels:
+    post:
+      operationId: addConfigLabels
+      tags: [configuration]
+      summary: Add labels to many items
+      description: |
+        Other labels and details stay. The items are changed in order, and a failure leaves the earlier ones changed. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConfigLabelsRequest'}
+            example:
+              items: {orders: {file: orders/application.yml}}
+      responses:
+        '204':
+          description: All items have the labels
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/VersionMismatch'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/config-imports/{id}:
     get:
       operationId: getConfigImport
@@ -12816,6 +12885,34 @@ components:
         format: {$ref: '#/components/schemas/ConfigFormat'}
         content: {type: string, description: 'The text, which has not been validated'}
         labels: {type: object, additionalProperties: {type: string}, description: 'Those to give the item when it is published, so that an export has the name of the file'}
+    ConfigRead:
+      type: object
+      additionalProperties: false
+      properties:
+        method: {type: string, description: The HTTP method of the operation}
+        target: {type: string, description: 'Its encoded path and query below the namespace, such as `/configs/orders?secrets=cipher`'}
+        document: {$ref: '#/components/schemas/PublishRequest'}
+        archive: {type: string, description: 'The body of `readConfigFiles`, in Base64'}
+    ConfigReadsRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        reads: {type: array, minItems: 1, maxItems: 10000, items: {$ref: '#/components/schemas/ConfigRead'}}
+    ConfigReadResult:
+      type: object
+      properties:
+        body: {type: object, description: 'What the operation returns, unless it was rejected'}
+        problem: {$ref: '#/components/schemas/Problem'}
+    ConfigReadResults:
+      type: object
+      required: [results]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/ConfigReadResult'}}
+    ConfigLabelsRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        items: {type: object, maxProperties: 200, additionalProperties: {type: object, additionalProperties: {type: string}}, description: The labels by the name of their item}
     ConfigFileList:
       type: object
       required: [documents, rest]

@@ -1,6 +1,7 @@
 package dev.roster.client;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -117,6 +118,21 @@ public final class ApiCall {
     /** Returns this call with extra time for the server to respond. */
     public ApiCall patient(Duration time) {
         return new ApiCall(call.withPatience(time));
+    }
+
+    /** Returns the HTTP method. */
+    public String method() {
+        return call.method();
+    }
+
+    /** Returns the encoded path and query, below {@code /api/v1}. */
+    public String target() {
+        return call.target();
+    }
+
+    /** Returns the request body, as it was given. */
+    public Optional<Object> content() {
+        return Optional.ofNullable(call.body());
     }
 
     Call call() {

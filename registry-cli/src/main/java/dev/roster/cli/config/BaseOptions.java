@@ -37,12 +37,13 @@ public final class BaseOptions {
         return given.getOrDefault(item + "@", given.get(""));
     }
 
-    /**
-     * Refuses a document that is not based on the item's current version.
-     *
-     * @param alone whether the command has no other file
-     */
-    public void check(NamespaceApi api, Document document, boolean alone) throws Refused {
+    /** Refuses a document that is not based on the item's current version. */
+    public void check(NamespaceApi api, Document document) throws Refused {
+        check(api, document, new OlderCopy(api, document), true);
+    }
+
+    /** @param alone whether the command has no other file */
+    void check(NamespaceApi api, Document document, OlderCopy copy, boolean alone) throws Refused {
         Long baseVersion = baseVersion(document.item());
         String option = "--base-version=" + (alone ? "" : document.item() + "@") + document.version();
         Optional<String> foreign = document.foreignOrigin(api);
@@ -51,7 +52,6 @@ public final class BaseOptions {
                     + " --namespace; or, to copy it to " + api.namespace() + ", use 'config promote' or add " + option
                     + ".");
         }
-        OlderCopy copy = new OlderCopy(api, document);
         Optional<OlderCopy.Finding> found = copy.finding();
         String lost = found.map(one -> " " + one.message()).orElse("");
         if (baseVersion != null ? baseVersion != document.version() : !copy.isUpToDate() && !force) {

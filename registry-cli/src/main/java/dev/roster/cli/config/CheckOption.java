@@ -18,7 +18,7 @@ public final class CheckOption {
     public void requireNoError(NamespaceApi api, List<Document> documents) throws Refused {
         List<Diagnostic> all = skip
                 ? List.of()
-                : documents.stream().flatMap(one -> Diagnostic.check(api, one, documents, false).stream()).toList();
+                : Diagnostic.check(api, documents, false, false);
         all.forEach(api.terminal().err()::println);
         if (all.stream().anyMatch(one -> one.severity() == Diagnostic.Severity.ERROR)) {
             throw new Refused("Nothing was published, because the check found errors.");

@@ -62,15 +62,16 @@ final class CheckoutCheck {
         GitCheck verdict = api.ask(api.post("/git/check").readOnly().body(checkout.pack(source.folder())),
                 GitCheck.class);
         Map<String, Document> documents = new LinkedHashMap<>();
-        verdict.documents().forEach(one -> documents.put(one.item(),
-                new Document(file(one.entry()), one.item(), one.format(), one.content(), current(one.item()))));
+        api.map(verdict.documents(), (batch, one) -> new Document(file(one.entry()), one.item(), one.format(),
+                one.content(), current(batch, one.item()))).forEach(one -> documents.put(one.item(), one));
         if (allLines) {
-            verdict.items().forEach((path, item) -> Optional.ofNullable(current(item)).ifPresent(current -> documents
-                    .putIfAbsent(item, new Document(file(path), item, current.format(), current.content(), current))));
+            api.map(List.copyOf(verdict.items().entrySet()),
+                    (batch, one) -> Optional.ofNullable(current(batch, one.getValue()))
+                            .map(item -> new Document(file(one.getKey()), item.name(), item.format(), item.content(),
+                                    item)))
+                    .stream().flatMap(Optional::stream).forEach(one -> documents.putIfAbsent(one.item(), one));
         }
-        List<Document> together = List.copyOf(documents.values());
-        List<Diagnostic> all = new ArrayList<>();
-        together.forEach(one -> all.addAll(Diagnostic.check(api, one, together, allLines, true)));
+        List<Diagnostic> all = new ArrayList<>(Diagnostic.check(api, List.copyOf(documents.values()), allLines, true));
         for (GitRemark note : verdict.notes()) {
             Diagnostic one = diagnostic(note,
                     allLines || !source.notes().contains(note) ? Severity.WARNING : Severity.NOTE);
@@ -96,7 +97,7 @@ final class CheckoutCheck {
         return failure == null || hasErrors ? result : result.with(GitCommand.code(failure, ExitCode.FAILED));
     }
 
-    private @Nullable ConfigItem current(String item) {
+    private static @Nullable ConfigItem current(NamespaceApi api, String item) {
         return api.find(api.item(item), ConfigItem.class).orElse(null);
     }
 

@@ -43,20 +43,19 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
     }
 
     /**
-     * Returns all that the server's check says of a document.
+     * Returns all that the server's check says of documents that are published together.
      *
-     * @param together all documents that are published with it
      * @param allLines whether to warn about the lines that are published already, too
+     * @param accepted whether Git sync has accepted them, so that the rules for a publication do not count
      */
-    public static List<Diagnostic> check(NamespaceApi api, Document document, List<Document> together,
-            boolean allLines) {
-        return check(api, document, together, allLines, false);
+    static List<Diagnostic> check(NamespaceApi api, List<Document> together, boolean allLines, boolean accepted) {
+        return api.map(together, (batch, one) -> check(batch, one, together, allLines, accepted)).stream()
+                .flatMap(List::stream).toList();
     }
 
-    /** @param accepted whether Git sync has accepted the document, so that the rules for a publication do not count */
     @SuppressWarnings("MixedMutabilityReturnType")
-    static List<Diagnostic> check(NamespaceApi api, Document document, List<Document> together, boolean allLines,
-            boolean accepted) {
+    private static List<Diagnostic> check(NamespaceApi api, Document document, List<Document> together,
+            boolean allLines, boolean accepted) {
         String file = document.file();
         ConfigCheck check;
         try {
@@ -98,7 +97,7 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
                                 one.name() + " in " + one.application() + ": "
                                         + Table.cell(one.state()).replace('_', ' ')
                                         + (one.detail() == null ? "" : " (" + one.detail() + ")"))));
-        rejections.stream().filter(one -> !isMoved(api, one.missing(), document, together))
+        rejections.stream().filter(one -> !isMoved(api, one.missing(), document, together, allLines))
                 .forEach(one -> all.add(of(file, Severity.ERROR, describe(one))));
         repeatsAFailure(api, document).ifPresent(all::add);
         if (check.olderWarnings() > 0) {
@@ -126,9 +125,9 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
 
     /** The server checks each document alone, so it does not see a property that another one adds. */
     private static boolean isMoved(NamespaceApi api, @Nullable String property, Document from,
-            List<Document> together) {
+            List<Document> together, boolean allLines) {
         return property != null && together.stream().filter(other -> !other.item().equals(from.item()))
-                .flatMap(other -> Stream.ofNullable(request(api, other).comparison()))
+                .flatMap(other -> Stream.ofNullable(request(api, other, allLines).comparison()))
                 .flatMap(comparison -> comparison.differences().stream())
                 .anyMatch(one -> one.to() != null && letters(one.name()).startsWith(letters(property)));
     }

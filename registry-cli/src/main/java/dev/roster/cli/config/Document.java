@@ -6,6 +6,7 @@ import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.connection.ReadBatch.Outcome;
 import dev.roster.cli.publish.ChangeSets;
 import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.TextDiff;
@@ -123,33 +124,38 @@ public record Document(String file, String item, ConfigFormat format, String tex
                         + Table.cell(current.publishedAt());
     }
 
-    /** Notes beside the file what has become of it, so that it can be edited and published again. */
-    public void remember(NamespaceApi api, Published published) {
-        if (file.equals("-") || !Files.isRegularFile(Path.of(file))) {
-            return;
-        }
-        try {
-            Published.Version made = published.versions().stream().filter(one -> one.item().equals(item)).findFirst()
-                    .orElse(null);
-            Long changeSet = published.changeSet();
-            BaseRecord.Base base;
-            if (made == null) {
-                base = BaseRecord.Base.of(current,
-                        changeSet == null
-                                ? null
-                                : Optional.ofNullable(ChangeSets.draft(api, changeSet, item).content())
-                                        .map(draft -> NotSecretMarkers.remove(format, draft)).orElse(null));
-            } else {
-                ConfigItem stored = api.version(item, made.version());
-                base = made.status() == Published.Status.STAGED
-                        ? BaseRecord.Base.of(current, stored.content())
-                        : BaseRecord.Base.of(stored, null);
+    /** Notes beside each file what has become of it, so that it can be edited and published again. */
+    public static void remember(NamespaceApi api, List<Document> documents, Published published) {
+        List<Document> files = documents.stream()
+                .filter(one -> !one.file.equals("-") && Files.isRegularFile(Path.of(one.file))).toList();
+        List<Outcome<BaseRecord.Base>> bases = api.each(files, (batch, one) -> one.baseAfter(batch, published));
+        for (int at = 0; at < files.size(); at++) {
+            Document one = files.get(at);
+            Path path = Path.of(one.file);
+            try {
+                BaseRecord.read(path).writeWith(path, api.namespace(), one.item,
+                        bases.get(at).get().after(one.base(api), one.current));
+            } catch (IOException | Refused | RosterException e) {
+                api.terminal().err().println("roster: warning: The version could not be noted beside " + one.file
+                        + ", so its next publication needs --base-version.");
             }
-            BaseRecord.read(Path.of(file)).writeWith(Path.of(file), api.namespace(), item,
-                    base.after(base(api), current));
-        } catch (IOException | Refused | RosterException e) {
-            api.terminal().err().println("roster: warning: The version could not be noted beside " + file
-                    + ", so its next publication needs --base-version.");
         }
+    }
+
+    private BaseRecord.Base baseAfter(NamespaceApi api, Published published) {
+        Published.Version made = published.versions().stream().filter(one -> one.item().equals(item)).findFirst()
+                .orElse(null);
+        Long changeSet = published.changeSet();
+        if (made == null) {
+            return BaseRecord.Base.of(current,
+                    changeSet == null
+                            ? null
+                            : Optional.ofNullable(ChangeSets.draft(api, changeSet, item).content())
+                                    .map(draft -> NotSecretMarkers.remove(format, draft)).orElse(null));
+        }
+        ConfigItem stored = api.version(item, made.version());
+        return made.status() == Published.Status.STAGED
+                ? BaseRecord.Base.of(current, stored.content())
+                : BaseRecord.Base.of(stored, null);
     }
 }

@@ -1,10 +1,10 @@
 package dev.roster.cli.config;
 
-import dev.roster.api.config.ConfigDetails;
-import dev.roster.api.config.ConfigDetailsRequest;
+import dev.roster.api.config.ConfigFileDocument;
 import dev.roster.api.config.ConfigFileList;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ConfigLabelsRequest;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Table;
@@ -31,6 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,14 @@ public final class DocumentOptions {
     /** Named files of one folder, with the item that the user or their notes have chosen. */
     private record Selection(Path folder, @Nullable String item) {}
 
+    /**
+     * The request that reads an archive.
+     *
+     * @param fileOf gives the file of an entry, if that was asked for
+     * @param byName whether these are named files, whose names decide their items
+     */
+    private record Reading(ApiCall call, Function<String, Optional<String>> fileOf, boolean byName) {}
+
     /** Returns the documents, and prints what is skipped. */
     List<Document> read(NamespaceApi api, List<String> files) throws IOException, Refused {
         List<Diagnostic> remarks = new ArrayList<>();
@@ -98,7 +107,9 @@ public final class DocumentOptions {
      */
     List<Document> read(NamespaceApi api, List<String> arguments, List<Diagnostic> remarks)
             throws IOException, Refused {
-        List<Document> all = new ArrayList<>();
+        List<Reading> readings = new ArrayList<>();
+        Map<String, List<String>> byStem = arguments.stream()
+                .collect(Collectors.groupingBy(DocumentOptions::withoutExtension));
         Map<Selection, Map<String, String>> selections = new LinkedHashMap<>();
         Map<String, byte[]> contents = new LinkedHashMap<>();
         for (String argument : arguments) {
@@ -107,26 +118,26 @@ public final class DocumentOptions {
             try {
                 if (!isFolder && !argument.toLowerCase(Locale.ROOT).endsWith(".zip")) {
                     contents.put(argument, bytes(api.terminal(), argument));
-                    selections.computeIfAbsent(new Selection(FolderArchive.parent(path), itemOf(argument, arguments)),
+                    selections.computeIfAbsent(new Selection(FolderArchive.parent(path), itemOf(argument, byStem)),
                             key -> new LinkedHashMap<>()).put(String.valueOf(path.getFileName()), argument);
                 } else if (item != null) {
                     throw new Refused(ExitCode.USAGE, "--item is for a file, and not for " + argument + ".");
                 } else if (isFolder) {
-                    all.addAll(ask(api, call(api, path).body(FolderArchive.pack(path)),
-                            entry -> Optional.of(path + File.separator + entry), remarks));
+                    readings.add(new Reading(call(api, path).body(FolderArchive.pack(path)),
+                            entry -> Optional.of(path + File.separator + entry), false));
                 } else {
-                    all.addAll(ask(api, call(api, null).body(FolderArchive.read(path)),
-                            entry -> Optional.of(argument + "/" + entry),
-                            remarks));
+                    readings.add(new Reading(call(api, null).body(FolderArchive.read(path)),
+                            entry -> Optional.of(argument + "/" + entry), false));
                 }
             } catch (UnreadableFile e) {
                 remarks.add(e.diagnostic());
             }
         }
         for (Map.Entry<Selection, Map<String, String>> one : selections.entrySet()) {
-            all.addAll(readSelection(api, one.getKey(), one.getValue(), contents, remarks));
+            readings.add(reading(api, one.getKey(), one.getValue(), contents));
         }
-        all.sort(Comparator.comparingInt(one -> position(one.file(), arguments)));
+        List<Document> all = new ArrayList<>(ask(api, readings, remarks));
+        all.sort(Comparator.comparing(Document::file, orderOf(arguments)));
         Map<String, String> byItem = new HashMap<>();
         for (Document document : all) {
             String other = byItem.put(document.item(), document.file());
@@ -142,8 +153,8 @@ public final class DocumentOptions {
     }
 
     /** @param files the arguments, by the names of their files */
-    private List<Document> readSelection(NamespaceApi api, Selection selection, Map<String, String> files,
-            Map<String, byte[]> contents, List<Diagnostic> remarks) throws IOException, Refused {
+    private Reading reading(NamespaceApi api, Selection selection, Map<String, String> files,
+            Map<String, byte[]> contents) throws IOException {
         Map<String, byte[]> sent = new LinkedHashMap<>();
         // The other files of the folder help to tell whose folder it is.
         contents.forEach((argument, bytes) -> {
@@ -152,24 +163,19 @@ public final class DocumentOptions {
                 sent.put(String.valueOf(Path.of(argument).getFileName()), bytes);
             }
         });
-        List<Document> documents = ask(api, call(api, selection.folder).query("selected", true)
-                .query("item", selection.item).body(FolderArchive.pack(sent)),
-                entry -> Optional.ofNullable(files.get(entry)), remarks);
-        for (Document document : documents) {
-            List<String> known = BaseRecord.read(Path.of(document.file())).items();
-            if (selection.item == null && !known.isEmpty() && !known.contains(document.item())) {
-                throw severalItems(document.file(), known);
-            }
-        }
-        return documents;
+        return new Reading(call(api, selection.folder).query("selected", true).query("item", selection.item)
+                .body(FolderArchive.pack(sent)), entry -> Optional.ofNullable(files.get(entry)),
+                selection.item == null);
     }
 
-    /** Returns the index of the argument that has a file. */
-    static int position(String file, List<String> arguments) {
-        return IntStream.range(0, arguments.size())
-                .filter(i -> file.equals(arguments.get(i))
-                        || file.startsWith(Path.of(arguments.get(i)) + File.separator))
-                .findFirst().orElse(arguments.size());
+    /** Orders files by the first argument that has them. */
+    static Comparator<String> orderOf(List<String> arguments) {
+        List<String> folders = arguments.stream().map(one -> Path.of(one) + File.separator).toList();
+        Map<String, Integer> positions = new HashMap<>();
+        return Comparator.comparingInt(file -> positions.computeIfAbsent(file,
+                key -> IntStream.range(0, arguments.size())
+                        .filter(i -> key.equals(arguments.get(i)) || key.startsWith(folders.get(i))).findFirst()
+                        .orElse(arguments.size())));
     }
 
     private ApiCall call(NamespaceApi api, @Nullable Path folder) {
@@ -180,39 +186,52 @@ public final class DocumentOptions {
                 .query("keepFolder", keepFolder).query("keepExtensions", keepExtensions);
     }
 
-    /** @param fileOf gives the file of an entry, if that was asked for */
-    private List<Document> ask(NamespaceApi api, ApiCall call, Function<String, Optional<String>> fileOf,
-            List<Diagnostic> remarks) {
-        ConfigFileList read = api.ask(call, ConfigFileList.class);
-        read.rest().forEach(one -> fileOf.apply(one.entry()).ifPresent(file -> remarks.add(one.problem() == null
-                ? Diagnostic.of(file, Severity.NOTE, "Skipped: " + one.takenFor() + ".")
-                : new Diagnostic(file, one.line(), one.column(), Severity.ERROR,
-                        "The file " + one.problem() + "; expected " + one.expected()))));
-        return read.documents().stream().flatMap(one -> fileOf.apply(one.entry()).stream().map(file -> {
-            labels.put(one.item(), one.labels());
-            ConfigItem current = api.find(api.item(one.item()), ConfigItem.class).orElse(null);
-            return current != null && format == null && current.content().equals(one.content())
-                    ? new Document(file, one.item(), current.format(), current.content(), current)
-                    : Document.of(api, file, one.item(), one.format(), one.content(), current);
-        })).toList();
+    private List<Document> ask(NamespaceApi api, List<Reading> readings, List<Diagnostic> remarks) throws Refused {
+        List<ConfigFileList> lists = api.map(readings, (batch, one) -> batch.ask(one.call(), ConfigFileList.class));
+        List<Map.Entry<String, ConfigFileDocument>> found = new ArrayList<>();
+        for (int at = 0; at < readings.size(); at++) {
+            Reading reading = readings.get(at);
+            lists.get(at).rest().forEach(one -> reading.fileOf().apply(one.entry())
+                    .ifPresent(file -> remarks.add(one.problem() == null
+                            ? Diagnostic.of(file, Severity.NOTE, "Skipped: " + one.takenFor() + ".")
+                            : new Diagnostic(file, one.line(), one.column(), Severity.ERROR,
+                                    "The file " + one.problem() + "; expected " + one.expected()))));
+            for (ConfigFileDocument one : lists.get(at).documents()) {
+                String file = reading.fileOf().apply(one.entry()).orElse(null);
+                if (file != null) {
+                    List<String> known = reading.byName() ? BaseRecord.read(Path.of(file)).items() : List.of();
+                    if (!known.isEmpty() && !known.contains(one.item())) {
+                        throw severalItems(file, known);
+                    }
+                    labels.put(one.item(), one.labels());
+                    found.add(Map.entry(file, one));
+                }
+            }
+        }
+        return api.map(found, (batch, one) -> document(batch, one.getKey(), one.getValue()));
     }
 
-    /** Notes the file of a published document in its item, for exports. */
-    public void noteFile(NamespaceApi api, Document document) {
-        Map<String, String> wanted = labels.getOrDefault(document.item(), Map.of());
-        if (wanted.isEmpty()) {
+    private Document document(NamespaceApi api, String file, ConfigFileDocument read) {
+        ConfigItem current = api.find(api.item(read.item()), ConfigItem.class).orElse(null);
+        return current != null && format == null && current.content().equals(read.content())
+                ? new Document(file, read.item(), current.format(), current.content(), current)
+                : Document.of(api, file, read.item(), read.format(), read.content(), current);
+    }
+
+    /** Notes the files of published documents in their items, for exports. */
+    public void noteFiles(NamespaceApi api, List<Document> documents) {
+        List<Document> renamed = documents.stream().filter(one -> !labels.getOrDefault(one.item(), Map.of()).isEmpty())
+                .toList();
+        if (renamed.isEmpty()) {
             return;
         }
+        Map<String, Map<String, String>> wanted = new LinkedHashMap<>(labels);
+        wanted.keySet().retainAll(renamed.stream().map(Document::item).toList());
         try {
-            ConfigDetails now = api.ask(api.get("/configs/{item}/details", document.item()), ConfigDetails.class);
-            Map<String, String> all = new HashMap<>(now.labels());
-            all.putAll(wanted);
-            api.client().api().tell(ApiCall
-                    .put("/namespaces/{namespace}/configs/{item}/details", api.namespace(), document.item())
-                    .replacing(now.number()).body(new ConfigDetailsRequest(all, now.owner(), now.description())));
+            api.client().api().tell(api.post("/config-labels").body(new ConfigLabelsRequest(wanted)));
         } catch (RosterException e) {
-            api.terminal().err().println(
-                    "roster: warning: An export will not have the name of " + document.file() + ": " + e.getMessage());
+            api.terminal().err().println("roster: warning: An export may not have the name of "
+                    + renamed.stream().map(Document::file).collect(Collectors.joining(", ")) + ": " + e.getMessage());
         }
     }
 
@@ -249,7 +268,7 @@ public final class DocumentOptions {
     }
 
     /** Files that differ only in their extension may be one item, of which the first has the note. */
-    private @Nullable String itemOf(String file, List<String> arguments) throws Refused {
+    private @Nullable String itemOf(String file, Map<String, List<String>> byStem) throws Refused {
         if (item != null) {
             return item;
         }
@@ -258,7 +277,7 @@ public final class DocumentOptions {
         }
         String stem = withoutExtension(file);
         List<String> known = Stream
-                .concat(Stream.of(file), arguments.stream().filter(one -> withoutExtension(one).equals(stem)))
+                .concat(Stream.of(file), byStem.getOrDefault(stem, List.of()).stream())
                 .map(one -> BaseRecord.read(Path.of(one)).items()).filter(items -> !items.isEmpty()).findFirst()
                 .orElse(List.of());
         if (known.size() > 1 && !known.contains(String.valueOf(Path.of(stem).getFileName()))) {

@@ -40,17 +40,23 @@ public final class EarlierRuns {
         String item = document.item();
         String hash = BaseRecord.hash(document.storedText());
         List<ConfigVersion> history = history(api, item, RECENT);
-        Optional<ConfigVersion> found = history.stream().filter(one -> one.action() != Action.DELETED)
-                .filter(one -> one.contentHash().equals(hash) || (document.text().contains("{secret}")
-                        && api.findVersion(item, one.version(), "cipher")
-                                .filter(stored -> document.isTextOf(api, stored)).isPresent()))
-                .findFirst().filter(one -> one.action() == Action.STAGED
+        return api
+                .map(history.stream().filter(one -> one.action() != Action.DELETED).toList(),
+                        (batch, version) -> Optional.of(version).filter(one -> one.contentHash().equals(hash)
+                                || (document.text().contains("{secret}")
+                                        && batch.findVersion(item, one.version(), "cipher")
+                                                .filter(stored -> document.isTextOf(batch, stored)).isPresent())))
+                .stream().flatMap(Optional::stream).findFirst().filter(one -> one.action() == Action.STAGED
                         ? isStopped(api, item, one)
-                        : forced && (isTakenBack(item, one, history) || isTakenBackByAnother(api, item, one, history)));
-        found.ifPresent(one -> api.terminal().err().println("roster: " + document.file() + " has the text of " + item
-                + " version " + one.version()
-                + ", which was withdrawn. Nothing was published; --no-check releases it again."));
-        return found.map(one -> Published.Version.of(item, one));
+                        : forced && (isTakenBack(item, one, history) || isTakenBackByAnother(api, item, one, history)))
+                .map(one -> Published.Version.of(item, one));
+    }
+
+    /** Prints that a document has the text of a withdrawn version, and returns that version. */
+    public static Published announce(NamespaceApi api, Document document, Published.Version withdrawn) {
+        api.terminal().err().println("roster: " + document.file() + " has the text of " + document.item() + " version "
+                + withdrawn.version() + ", which was withdrawn. Nothing was published; --no-check releases it again.");
+        return Published.of(withdrawn);
     }
 
     private static boolean isStopped(NamespaceApi api, String item, ConfigVersion staged) {
@@ -82,11 +88,12 @@ public final class EarlierRuns {
                 || live.stream().limit(index).allMatch(one -> one.publishedBy().equals(version.publishedBy()))) {
             return false;
         }
-        TextEntries before = entries(api, item, live.get(index + 1));
-        TextEntries last = entries(api, item, version);
+        List<TextEntries> texts = api.map(live.subList(0, index + 2), (batch, one) -> entries(batch, item, one));
+        TextEntries before = texts.get(index + 1);
+        TextEntries last = texts.get(index);
         Set<String> changed = before.differences(last);
         for (int at = index - 1; at >= 0; at--) {
-            TextEntries next = entries(api, item, live.get(at));
+            TextEntries next = texts.get(at);
             if (!live.get(at).publishedBy().equals(version.publishedBy()) && last.differences(next).stream()
                     .anyMatch(name -> changed.contains(name) && next.agrees(before, name))) {
                 return true;

@@ -12,6 +12,7 @@ import dev.roster.cli.config.Diagnostic.Severity;
 import dev.roster.cli.connection.ApiCommand;
 import dev.roster.cli.connection.Failures;
 import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.connection.ReadBatch.Outcome;
 import dev.roster.cli.publish.PublishOptions;
 import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.TextDiff;
@@ -59,38 +60,49 @@ final class FileCommands {
             List<Document> changed = new ArrayList<>();
             List<Document> read = documents.read(api, files, all);
             long unreadable = Diagnostic.count(all, Severity.ERROR);
-            for (Document document : read) {
-                String file = document.file();
+            List<Outcome<Optional<List<Diagnostic>>>> outcomes = api.each(read, Check::ofChange);
+            for (int at = 0; at < read.size(); at++) {
+                Document document = read.get(at);
                 try {
-                    if (document.present(api).isEmpty()) {
+                    outcomes.get(at).get().ifPresent(remarks -> {
                         changed.add(document);
-                        if (document.text().isBlank()) {
-                            all.add(Diagnostic.of(file, Severity.WARNING,
-                                    "It is empty, so publishing it needs --allow-empty."));
-                        }
-                        document.base(api).ifPresent(base -> {
-                            OlderCopy copy = new OlderCopy(api, document);
-                            if (!copy.isUpToDate()) {
-                                all.add(Diagnostic.of(file, Severity.WARNING, "It is based on version "
-                                        + base.version() + ", but " + document.newer() + "."));
-                            }
-                            copy.finding().ifPresent(found -> all.add(found.diagnostic(file)));
-                        });
-                    }
+                        all.addAll(remarks);
+                    });
                 } catch (Refused e) {
                     if (e.code() != ExitCode.CONFLICT) {
                         throw e;
                     }
-                    all.add(Diagnostic.of(file, Severity.ERROR, String.valueOf(e.getMessage())));
+                    all.add(Diagnostic.of(document.file(), Severity.ERROR, String.valueOf(e.getMessage())));
                 }
             }
-            all.addAll(0, read.stream().flatMap(one -> Diagnostic.check(api, one, read, allLines).stream()).toList());
-            all.sort(Comparator.comparingInt((Diagnostic one) -> DocumentOptions.position(one.file(), files))
+            all.addAll(0, Diagnostic.check(api, read, allLines, false));
+            all.sort(Comparator.comparing(Diagnostic::file, DocumentOptions.orderOf(files))
                     .thenComparing(Diagnostic::file));
             if (Diagnostic.count(all, Severity.ERROR) == 0 && !changed.isEmpty()) {
                 preview(api, changed).ifPresent(all::add);
             }
             return Diagnostic.summary(all, read.size() + unreadable, changed.size(), strict);
+        }
+
+        /** Returns the remarks on replacing the item with a file; empty if the item has its text. */
+        private static Optional<List<Diagnostic>> ofChange(NamespaceApi api, Document document) throws Refused {
+            if (document.present(api).isPresent()) {
+                return Optional.empty();
+            }
+            String file = document.file();
+            List<Diagnostic> all = new ArrayList<>();
+            if (document.text().isBlank()) {
+                all.add(Diagnostic.of(file, Severity.WARNING, "It is empty, so publishing it needs --allow-empty."));
+            }
+            document.base(api).ifPresent(base -> {
+                OlderCopy copy = new OlderCopy(api, document);
+                if (!copy.isUpToDate()) {
+                    all.add(Diagnostic.of(file, Severity.WARNING,
+                            "It is based on version " + base.version() + ", but " + document.newer() + "."));
+                }
+                copy.finding().ifPresent(found -> all.add(found.diagnostic(file)));
+            });
+            return Optional.of(all);
         }
 
         /** Asks for the decision on the change as a whole: rights, review, Git, quotas and running releases. */
@@ -128,7 +140,8 @@ final class FileCommands {
 
         @Override
         protected Result run(NamespaceApi api) throws IOException, Refused {
-            List<Difference> all = documents.read(api, files).stream().flatMap(one -> difference(api, one).stream())
+            List<Difference> all = api.map(documents.read(api, files), Diff::difference).stream()
+                    .flatMap(Optional::stream)
                     .toList();
             return Result.ofDiff(all, "", all.stream().flatMap(one -> one.lines().stream()).toList())
                     .with(exitCode && !all.isEmpty() ? ExitCode.CONFLICT : ExitCode.DONE);
@@ -228,27 +241,30 @@ final class FileCommands {
         @Option(names = "--allow-empty", description = "Publish a file that is empty.")
         private boolean allowEmpty;
 
+        /** What the history of its item says of a file. */
+        private sealed interface Standing {}
+
+        private record Present(Published.Version version) implements Standing {}
+
+        private record Withdrawn(Document document, Published.Version version) implements Standing {}
+
+        private record Changed(Document document, OlderCopy copy) implements Standing {}
+
         @Override
         protected Result run(NamespaceApi api) throws IOException, InterruptedException, Refused {
             List<Document> all = documents.read(api, files);
             List<Published.Version> versions = new ArrayList<>();
             List<Document> changed = new ArrayList<>();
-            for (Document one : all) {
-                Optional<Published.Version> present = one.present(api);
-                if (present.isPresent()) {
-                    versions.add(present.get());
-                } else if (one.text().isBlank() && !allowEmpty) {
-                    throw new Refused(one.file()
-                            + " is empty, as after a failed command. If that is intended, add --allow-empty.");
-                } else {
-                    Optional<Published.Version> withdrawn = check.isSkipped()
-                            ? Optional.empty()
-                            : EarlierRuns.withdrawn(api, one, base.isForced());
-                    if (withdrawn.isPresent()) {
-                        return waiting.reportEarlier(api, Published.of(withdrawn.get()));
-                    }
-                    base.check(api, one, all.size() == 1);
-                    changed.add(one);
+            for (Outcome<Standing> outcome : api.each(all, this::standing)) {
+                Standing standing = outcome.get();
+                if (standing instanceof Present present) {
+                    versions.add(present.version());
+                } else if (standing instanceof Withdrawn withdrawn) {
+                    return waiting.reportEarlier(api,
+                            EarlierRuns.announce(api, withdrawn.document(), withdrawn.version()));
+                } else if (standing instanceof Changed one) {
+                    base.check(api, one.document(), one.copy(), all.size() == 1);
+                    changed.add(one.document());
                 }
             }
             check.requireNoError(api, changed);
@@ -258,9 +274,26 @@ final class FileCommands {
                             base.isForced() || changed.stream().allMatch(one -> one.current() == null));
             versions.addAll(made.versions());
             Published published = new Published(versions, made.changeSet());
-            all.forEach(one -> one.remember(api, published));
-            changed.forEach(one -> documents.noteFile(api, one));
+            Document.remember(api, all, published);
+            documents.noteFiles(api, changed);
             return waiting.report(api, published);
+        }
+
+        private Standing standing(NamespaceApi api, Document one) throws Refused {
+            Optional<Published.Version> present = one.present(api);
+            if (present.isPresent()) {
+                return new Present(present.get());
+            }
+            if (one.text().isBlank() && !allowEmpty) {
+                throw new Refused(
+                        one.file() + " is empty, as after a failed command. If that is intended, add --allow-empty.");
+            }
+            Optional<Published.Version> withdrawn = check.isSkipped()
+                    ? Optional.empty()
+                    : EarlierRuns.withdrawn(api, one, base.isForced());
+            return withdrawn.isPresent()
+                    ? new Withdrawn(one, withdrawn.get())
+                    : new Changed(one, new OlderCopy(api, one));
         }
     }
 

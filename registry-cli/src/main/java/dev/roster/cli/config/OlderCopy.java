@@ -109,20 +109,20 @@ final class OlderCopy {
                 ? PlainSecrets.read(api, current.name(), current.version())
                 : Optional.empty();
         long since = noted.orElse(current.version());
-        Map<Long, String> contents = new HashMap<>();
-        texts.put(current.version(), TextEntries.of(current.format(), plain.orElse(current.content())));
-        IntStream.range(0, history.size())
+        List<ConfigVersion> compared = IntStream.range(0, history.size())
                 .filter(at -> at <= RECENT || at == history.size() - 1
                         || (at <= MAX_NEWER && history.get(at).version() >= since)
                         || (base != null && base.hashes().containsKey(history.get(at).version())))
-                .mapToObj(history::get).filter(one -> one.version() < current.version())
-                .forEach(one -> (plain.isPresent()
-                        ? PlainSecrets.read(api, current.name(), one.version())
-                        : api.findVersion(current.name(), one.version(), "cipher").map(ConfigItem::content))
-                        .ifPresent(text -> {
-                            contents.put(one.version(), text);
-                            texts.put(one.version(), TextEntries.of(one.format(), text));
-                        }));
+                .mapToObj(history::get).filter(one -> one.version() < current.version()).toList();
+        Map<Long, String> contents = new HashMap<>();
+        api.map(compared, (batch, one) -> (plain.isPresent()
+                ? PlainSecrets.read(batch, current.name(), one.version())
+                : batch.findVersion(current.name(), one.version(), "cipher").map(ConfigItem::content))
+                .map(text -> Map.entry(one, text))).stream().flatMap(Optional::stream).forEach(one -> {
+                    contents.put(one.getKey().version(), one.getValue());
+                    texts.put(one.getKey().version(), TextEntries.of(one.getKey().format(), one.getValue()));
+                });
+        texts.put(current.version(), TextEntries.of(current.format(), plain.orElse(current.content())));
         String text = PlainSecrets.withoutMarkers(document.storedText());
         TextEntries encrypted = TextEntries.of(current.format(), current.content());
         // A line of a decrypted text may be part of a secret.

@@ -3,6 +3,8 @@ package dev.roster.cli.connection;
 import dev.roster.api.Page;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.GrayRelease;
+import dev.roster.cli.command.Json;
+import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Terminal;
 import dev.roster.client.ApiCall;
 import dev.roster.client.RosterClient;
@@ -12,15 +14,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests below the path of one namespace.
  *
  * @param address a server, for links to the console
  * @param serverOptions the options that have selected servers and credentials, each after a space
+ * @param batch collects the reads within {@link #each}; else null
  */
-public record NamespaceApi(RosterClient client, String address, String serverOptions, Terminal terminal) {
+public record NamespaceApi(RosterClient client, String address, String serverOptions, Terminal terminal,
+        @Nullable ReadBatch batch) {
     /** The most entries that a page of any list has. */
     public static final int PAGE = 100;
     /** The variable that {@code mcp} sets for its tools, so that an assistant cannot confirm a guessed secret. */
@@ -54,7 +60,35 @@ public record NamespaceApi(RosterClient client, String address, String serverOpt
     }
 
     public <T> T ask(ApiCall call, Class<T> type) {
-        return client.api().ask(call, type);
+        return batch == null
+                ? client.api().ask(call, type)
+                : batch.get(call, Json.MAPPER.constructType(type), () -> client.api().ask(call, type));
+    }
+
+    private <T> Page<T> page(ApiCall call, Class<T> type) {
+        return batch == null
+                ? client.api().list(call, type)
+                : batch.get(call, Json.MAPPER.getTypeFactory().constructParametricType(Page.class, type),
+                        () -> client.api().list(call, type));
+    }
+
+    /** Runs a step that only reads for each input, in a {@link ReadBatch}. The step must use the API that it is given. */
+    public <T, R> List<ReadBatch.Outcome<R>> each(List<T> inputs, ReadBatch.Step<T, R> step) {
+        ReadBatch shared = batch == null ? new ReadBatch(client.api()) : batch;
+        return shared.run(new NamespaceApi(client, address, serverOptions, terminal, shared), inputs, step);
+    }
+
+    /** Like {@link #each}, but fails with the first step that has failed. */
+    public <T, R> List<R> map(List<T> inputs, BiFunction<NamespaceApi, T, R> step) {
+        List<R> results = new ArrayList<>();
+        for (ReadBatch.Outcome<R> outcome : this.<T, R>each(inputs, step::apply)) {
+            try {
+                results.add(outcome.get());
+            } catch (Refused e) {
+                throw new IllegalStateException("a function throws no checked exception", e);
+            }
+        }
+        return results;
     }
 
     /** Returns the answer; empty if the server says that the thing does not exist. */
@@ -74,8 +108,7 @@ public record NamespaceApi(RosterClient client, String address, String serverOpt
         List<T> all = new ArrayList<>();
         String cursor = null;
         do {
-            Page<T> page = client.api()
-                    .list(call.query("limit", Math.min(PAGE, limit - all.size())).query("cursor", cursor), type);
+            Page<T> page = page(call.query("limit", Math.min(PAGE, limit - all.size())).query("cursor", cursor), type);
             all.addAll(page.items());
             cursor = page.nextCursor();
         } while (cursor != null && all.size() < limit);
@@ -121,7 +154,7 @@ public record NamespaceApi(RosterClient client, String address, String serverOpt
 
     /** Returns the item's gray release that has not ended. */
     public Optional<GrayRelease> runningRelease(String item) {
-        return client.api().list(get("/configs/{item}/gray-releases", item), GrayRelease.class).items().stream()
+        return page(get("/configs/{item}/gray-releases", item), GrayRelease.class).items().stream()
                 .filter(one -> one.status() == GrayRelease.Status.RUNNING || one.status() == GrayRelease.Status.PAUSED)
                 .findFirst();
     }

@@ -41,6 +41,6 @@ public class NamespaceOptions {
     public final NamespaceApi open() throws IOException, Refused {
         server.warnOfUnusedContext(namespace);
         return new NamespaceApi(server.roster().inNamespace(namespace()), server.address(), server.selectingOptions(),
-                server.terminal());
+                server.terminal(), null);
     }
 }

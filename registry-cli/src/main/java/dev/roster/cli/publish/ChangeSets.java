@@ -6,10 +6,8 @@ import dev.roster.api.config.ChangeSetDraft;
 import dev.roster.api.config.ChangeSetRequest;
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.ConfigChangeRequest;
-import dev.roster.api.config.DraftRequest;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.client.ApiCall;
-import dev.roster.client.RosterRejectedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,31 +22,16 @@ public final class ChangeSets {
     private ChangeSets() {}
 
     /**
-     * Creates a change set. If a draft is rejected, it is abandoned.
+     * Creates a change set, unless a draft is rejected.
      *
      * @param title null for the names of the items
      */
     public static ChangeSet propose(NamespaceApi api, @Nullable String title, List<ConfigChangeRequest> changes) {
         String line = Objects.toString(title, "").lines().filter(text -> !text.isBlank()).findFirst()
                 .orElse("Change " + changes.stream().map(ConfigChangeRequest::name).collect(Collectors.joining(", ")));
-        ChangeSet set = api.ask(api.post("/change-sets").body(new ChangeSetRequest(
-                line.codePoints().limit(MAX_TITLE).mapToObj(Character::toString).collect(Collectors.joining()), null)),
-                ChangeSet.class);
-        try {
-            for (ConfigChangeRequest one : changes) {
-                set = api.ask(
-                        api.withText(api.put("/change-sets/{id}/drafts/{item}", set.id(),
-                                Objects.requireNonNull(one.name())))
-                                .replacing(set.number())
-                                .body(new DraftRequest(one.action(), one.expectedVersion(), one.format(), one.content(),
-                                        one.toVersion(), one.comment())),
-                        ChangeSet.class);
-            }
-        } catch (RosterRejectedException e) {
-            act(api, set.id(), set.number(), ChangeSetActionRequest.Action.ABANDON, null);
-            throw e;
-        }
-        return set;
+        return api.ask(api.withText(api.post("/change-sets")).body(new ChangeSetRequest(
+                line.codePoints().limit(MAX_TITLE).mapToObj(Character::toString).collect(Collectors.joining()), null,
+                changes)), ChangeSet.class);
     }
 
     /**
@@ -107,13 +90,13 @@ public final class ChangeSets {
                 .filter(set -> set.drafts() == items.size()
                         && (set.status() == ChangeSet.Status.IN_REVIEW || set.status() == ChangeSet.Status.APPROVED))
                 .map(ChangeSetSummary::id)
-                .filter(id -> changes.stream().allMatch(change -> api
-                        .find(draftCall(api, id, Objects.requireNonNull(change.name())), ChangeSetDraft.class)
+                .filter(id -> !api.map(changes, (batch, change) -> batch
+                        .find(draftCall(batch, id, Objects.requireNonNull(change.name())), ChangeSetDraft.class)
                         .filter(draft -> draft.action() == change.action()
                                 && Objects.equals(draft.baseVersion(), change.expectedVersion())
                                 && Objects.equals(draft.toVersion(), change.toVersion())
                                 && (change.content() == null || change.content().equals(draft.content())))
-                        .filter(accepted).isPresent()))
+                        .filter(accepted).isPresent()).contains(false))
                 .findFirst();
     }
 

@@ -94,24 +94,24 @@ final class StartCommand extends ApiCommand {
         Optional<Published.Version> present = document.present(api);
         if (present.isPresent()) {
             Published earlier = Published.of(present.get());
-            document.remember(api, earlier);
+            Document.remember(api, List.of(document), earlier);
             return waiting.report(api, earlier);
         }
         Optional<Published.Version> withdrawn = check.isSkipped()
                 ? Optional.empty()
                 : EarlierRuns.withdrawn(api, document, base.isForced());
         if (withdrawn.isPresent()) {
-            return waiting.reportEarlier(api, Published.of(withdrawn.get()));
+            return waiting.reportEarlier(api, EarlierRuns.announce(api, document, withdrawn.get()));
         }
-        base.check(api, document, true);
+        base.check(api, document);
         check.requireNoError(api, List.of(document));
         Published published = publishing.publish(api,
                 () -> startGray(api, document.item(), document.version(), document.format(), document.text()),
                 () -> List.of(
                         publishing.change(document.item(), document.version(), document.format(), document.text())),
                 true);
-        document.remember(api, published);
-        documents.noteFile(api, document);
+        Document.remember(api, List.of(document), published);
+        documents.noteFiles(api, List.of(document));
         if (published.changeSet() != null) {
             api.terminal().err().println("roster: Once it is approved, give the steps to '"
                     + api.here("rollout start " + document.item() + " --change=" + published.changeSet()) + "'.");

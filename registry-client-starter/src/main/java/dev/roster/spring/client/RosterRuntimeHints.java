@@ -54,9 +54,14 @@ import dev.roster.api.config.ConfigImportItem;
 import dev.roster.api.config.ConfigImportReport;
 import dev.roster.api.config.ConfigImportRun;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ConfigLabelsRequest;
 import dev.roster.api.config.ConfigMetadata;
 import dev.roster.api.config.ConfigOverride;
 import dev.roster.api.config.ConfigPreview;
+import dev.roster.api.config.ConfigRead;
+import dev.roster.api.config.ConfigReadResult;
+import dev.roster.api.config.ConfigReadResults;
+import dev.roster.api.config.ConfigReadsRequest;
 import dev.roster.api.config.ConfigSchema;
 import dev.roster.api.config.ConfigSchemaRequest;
 import dev.roster.api.config.ConfigSummary;
@@ -360,7 +365,9 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             HistoryPurge.class, PurgedVersions.class,
             ItemProperties.class, ItemProperty.class, PropertyEditRequest.class, PropertyEditsRequest.class,
             PropertyHistory.class, PropertyVersion.class, TextEditRequest.class, ReplacementRequest.class,
-            ReplacementPreview.class, ReplacedItem.class, ConfigFileList.class, EditedText.class,
+            ReplacementPreview.class, ReplacedItem.class, ConfigFileList.class, ConfigRead.class,
+            ConfigReadsRequest.class, ConfigReadResult.class, ConfigReadResults.class, ConfigLabelsRequest.class,
+            EditedText.class,
             ConfigHistoryPolicyRequest.class,
             ConfigHit.class, ConfigImportItem.class, ConfigImportReport.class, ConfigImportRun.class, ConfigItem.class,
             ConfigMetadata.class, SuppliedMetadata.class, MetadataBuild.class, MetadataManifestRequest.class,

@@ -132,9 +132,9 @@ class PublishAndWaitTest extends CommandTest {
 
         become(user("rita", "editor", false));
         assertThat(roster(0, "change list --pending")).contains("in_review");
-        assertThat(roster(0, "change show 1")).contains("-a: 1\n+a: 2", "--number=3");
-        roster(3, "change approve 1 --number=2");
-        roster(0, "change approve 1 --number=3");
+        assertThat(roster(0, "change show 1")).contains("-a: 1\n+a: 2", "--number=2");
+        roster(3, "change approve 1 --number=1");
+        roster(0, "change approve 1 --number=2");
         roster(0, "change publish 1");
         assertThat(roster(0, "change show 1")).contains("-a: 1\n+a: 2");
         assertThat(roster(0, "activity --since=1h --application=orders")).contains("orders@2", "by change set 1",

@@ -341,9 +341,9 @@ class RetriedCommandsTest extends CommandTest {
         roster(4, "config set orders a=1 --create");
         User rita = user("rita", "editor", false);
         become(rita);
-        roster(0, "change approve 1 --number=3");
+        roster(0, "change approve 1 --number=2");
         roster(0, "change approve 1");
-        roster(0, "change approve 1 --number=3");
+        roster(0, "change approve 1 --number=2");
 
         become(user("eve", "editor", false));
         roster(1, "change approve 1");

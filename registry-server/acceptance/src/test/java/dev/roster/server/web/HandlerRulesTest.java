@@ -27,6 +27,7 @@ class HandlerRulesTest extends ServerTest {
     /** What instances and agents report about themselves, and the edits of a text that is not stored. */
     private static final Set<String> NOT_AUDITED_PATHS = Set.of("/api/v1/agents/report", "/api/v1/manifests/preview",
             "/api/v1/namespaces/{namespace}/config-changes/preview", "/api/v1/namespaces/{namespace}/config-files",
+            "/api/v1/namespaces/{namespace}/config-reads",
             "/api/v1/namespaces/{namespace}/controllers/{cluster}",
             "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/report",
             "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/log-level-report",
@@ -80,6 +81,15 @@ class HandlerRulesTest extends ServerTest {
         }
         Map<RequestMappingInfo, HandlerMethod> exempt = handler("/api/v1/x", "exempt", RequestMethod.PUT);
         assertThatCode(() -> HandlerRules.check(exempt)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void batchableHandlersNeedNoMoreThanTheirBatch() {
+        assertThat(requestMappingHandlerMapping.getHandlerMethods().values())
+                .filteredOn(method -> method.hasMethodAnnotation(Batchable.class)).isNotEmpty().allSatisfy(method -> {
+                    assertThat(method.getMethodAnnotation(RequiresRole.class).value()).isEqualTo(Role.READER);
+                    assertThat(method.hasMethodAnnotation(Audited.class)).isFalse();
+                });
     }
 
     @Test

@@ -43,6 +43,8 @@ class AccessTableTest extends ServerTest {
             POST /api/v1/namespaces/{namespace}/config-changes | | {"changes":[{"name":"new","action":"publish","format":"text","content":"x"}]}
             POST /api/v1/namespaces/{namespace}/config-changes/preview | | {"changes":[{"name":"new","action":"publish","format":"text","content":"x"}]}
             POST /api/v1/namespaces/{namespace}/config-files | | ZIP
+            POST /api/v1/namespaces/{namespace}/config-reads | | {"reads":[{"method":"GET","target":"/configs/orders"}]}
+            POST /api/v1/namespaces/{namespace}/config-labels | | {"items":{"labeled":{"team":"shop"}}}
             POST /api/v1/namespaces/{namespace}/config-imports | id=run-CALLER | ZIP
             GET /api/v1/config-imports/{id} | id=run-CALLER
             POST /api/v1/namespaces/{namespace}/config-copies | | {"from":"access-source","conflict":"skip"}

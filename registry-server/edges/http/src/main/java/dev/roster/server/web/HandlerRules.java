@@ -20,6 +20,8 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 @Component
 final class HandlerRules implements SmartInitializingSingleton {
     private static final Set<RequestMethod> READS = EnumSet.of(RequestMethod.GET, RequestMethod.HEAD);
+    private static final Set<String> POSTED_READS = Set.of("/api/v1/watch",
+            "/api/v1/namespaces/{namespace}/config-reads");
 
     /** Served before the member has caught up, so that operators can find out why it has not. */
     private static final Set<String> STATUS = Set.of("/api/v1/cluster", "/api/v1/cluster/usage", "/api/v1/identity",
@@ -40,7 +42,7 @@ final class HandlerRules implements SmartInitializingSingleton {
         return switch (httpMethod) {
             case "GET", "HEAD" -> STATUS.contains(pattern) ? Kind.STATUS : Kind.READ;
             case "OPTIONS" -> Kind.STATUS;
-            default -> pattern.equals("/api/v1/watch") || pattern.startsWith("/api/flags/") ? Kind.READ : Kind.WRITE;
+            default -> POSTED_READS.contains(pattern) || pattern.startsWith("/api/flags/") ? Kind.READ : Kind.WRITE;
         };
     }
 

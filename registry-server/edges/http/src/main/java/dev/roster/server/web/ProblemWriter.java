@@ -106,10 +106,14 @@ public final class ProblemWriter {
      * @param path path of the request, still percent-encoded
      */
     public byte[] encode(ProblemReport report, String path, @Nullable String requestId) {
+        return json.writeValueAsBytes(problem(report, path, requestId));
+    }
+
+    static Problem problem(ProblemReport report, String path, @Nullable String requestId) {
         ProblemKind kind = report.kind();
-        return json.writeValueAsBytes(new Problem(kind.type(), kind.title(), kind.status(), report.detail(), path,
+        return new Problem(kind.type(), kind.title(), kind.status(), report.detail(), path,
                 kind.code(), requestId, outcome(kind), report.violations(), report.currentVersion(),
-                report.currentRevision(), report.oldestRevision()));
+                report.currentRevision(), report.oldestRevision());
     }
 
     /** For retryable failures, reports whether the change may have been applied. */

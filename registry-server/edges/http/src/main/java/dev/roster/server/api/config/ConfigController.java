@@ -36,6 +36,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice.Position;
 import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Batchable;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.Direct;
 import dev.roster.server.web.Heavy;
@@ -209,6 +210,7 @@ final class ConfigController {
      * itself gets the version that a gray release selects for it, with that version's entity tag.
      */
     @GetMapping("/{item}")
+    @Batchable
     @RequiresRole(Role.READER)
     @RespondsWith(ConfigItem.class)
     ResponseEntity<?> get(Caller caller, @PathVariable String namespace, @PathVariable String item,

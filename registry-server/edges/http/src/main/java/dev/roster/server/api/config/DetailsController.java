@@ -4,7 +4,9 @@ import dev.roster.api.config.ConfigDetails;
 import dev.roster.api.config.ConfigDetailsRequest;
 import dev.roster.api.config.ConfigHistoryPolicy;
 import dev.roster.api.config.ConfigHistoryPolicyRequest;
+import dev.roster.api.config.ConfigLabelsRequest;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.Emergency;
 import dev.roster.server.config.HistoryPolicies;
 import dev.roster.server.config.HistoryPolicies.HistoryPolicy;
@@ -25,6 +27,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -63,6 +66,25 @@ final class DetailsController {
                 seen -> notes.set(caller, key, seen == null ? 0 : seen, wanted,
                         Emergency.of(caller, key.namespace(), request.emergency(), 0)));
         return answer(set);
+    }
+
+    @PostMapping(path = "/config-labels", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @RequiresRole(Role.EDITOR)
+    @Audited("config.set-details")
+    ResponseEntity<Void> addLabels(Caller caller, @PathVariable String namespace,
+            @RequestBody ConfigLabelsRequest request) {
+        Map<String, Map<String, String>> items = request.items();
+        if (items == null || items.size() > ChangePlan.MAX_CHANGES) {
+            throw ProblemException.invalidArgument("items", null, "up to " + ChangePlan.MAX_CHANGES + " items");
+        }
+        items.forEach((item, added) -> {
+            ItemKey key = ConfigController.key(namespace, item);
+            ItemDetails now = notes.get(caller, key);
+            TreeMap<String, String> labels = new TreeMap<>(now.labels());
+            labels.putAll(added);
+            notes.set(caller, key, now.number(), new ItemDetails(labels, now.owner(), now.description(), 0));
+        });
+        return ResponseEntity.noContent().build();
     }
 
     @GetMapping("/history-policy")

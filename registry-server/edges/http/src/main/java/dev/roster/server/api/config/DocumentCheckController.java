@@ -36,6 +36,7 @@ import dev.roster.server.config.spring.SpringName;
 import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.web.Batchable;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.RequiresRole;
@@ -87,6 +88,7 @@ final class DocumentCheckController {
     }
 
     @PostMapping(path = "/check", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @Batchable
     @RequiresRole(Role.READER)
     @Heavy
     @NotAudited(because = "nothing is published")

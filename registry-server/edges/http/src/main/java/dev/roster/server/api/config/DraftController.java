@@ -17,6 +17,7 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Batchable;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
@@ -71,6 +72,7 @@ final class DraftController {
     }
 
     @GetMapping
+    @Batchable
     @RequiresRole(Role.READER)
     ResponseEntity<ChangeSetDraft> get(Caller caller, @PathVariable String namespace, @PathVariable long changeSet,
             @PathVariable String item, @RequestParam(required = false) @Nullable String secrets,

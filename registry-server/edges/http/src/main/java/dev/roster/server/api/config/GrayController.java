@@ -22,6 +22,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.WritePriority;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Batchable;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
@@ -91,6 +92,7 @@ final class GrayController {
 
     /** There are few, so the list is not paged. */
     @GetMapping
+    @Batchable
     @RequiresRole(Role.READER)
     ResponseEntity<Page<GrayRelease>> list(Caller caller, @PathVariable String namespace, @PathVariable String item,
             ReadOptions options) {
@@ -104,6 +106,7 @@ final class GrayController {
     }
 
     @GetMapping("/{version}")
+    @Batchable
     @RequiresRole(Role.READER)
     ResponseEntity<GrayRelease> get(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @PathVariable long version, ReadOptions options) {

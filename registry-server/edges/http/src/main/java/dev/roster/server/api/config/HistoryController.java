@@ -16,6 +16,7 @@ import dev.roster.server.overview.UndoneVersions;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.web.Batchable;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.PageQuery;
 import dev.roster.server.web.ReadOptions;
@@ -56,6 +57,7 @@ final class HistoryController {
     }
 
     @GetMapping
+    @Batchable
     @RequiresRole(Role.READER)
     ResponseEntity<Page<ConfigVersion>> list(Caller caller, @PathVariable String namespace, @PathVariable String item,
             PageQuery query, ReadOptions options) {
@@ -82,6 +84,7 @@ final class HistoryController {
     }
 
     @GetMapping("/{version}")
+    @Batchable
     @RequiresRole(Role.READER)
     ResponseEntity<ConfigItem> get(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @PathVariable long version, @RequestParam(required = false) @Nullable String secrets,

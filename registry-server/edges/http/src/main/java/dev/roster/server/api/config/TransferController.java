@@ -23,6 +23,7 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Batchable;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.RequiresRole;
@@ -100,6 +101,7 @@ final class TransferController {
     }
 
     @PostMapping(path = "/api/v1/namespaces/{namespace}/config-files", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    @Batchable
     @RequiresRole(Role.READER)
     @Heavy
     @NotAudited(because = "it changes nothing")

@@ -5,6 +5,7 @@ import static dev.roster.server.api.description.Description.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.config.ConfigRead;
 import dev.roster.api.config.EditedText;
 import dev.roster.api.config.TextEditRequest;
 import dev.roster.api.environment.EnvironmentSettings;
@@ -65,7 +66,8 @@ final class Schemas {
         }
         boolean request = type.getSimpleName().endsWith("Request") || type.getSimpleName().endsWith("Registration")
                 || type == WatchRequest.Target.class || type == HeartbeatRequest.Target.class
-                || type.getEnclosingClass() == TextEditRequest.class || type == EnvironmentSettings.class;
+                || type.getEnclosingClass() == TextEditRequest.class || type == EnvironmentSettings.class
+                || type == ConfigRead.class;
         assertThat(schema.get("additionalProperties")).as(nameOf(type)).isEqualTo(request ? false : null);
     }
 
@@ -103,6 +105,8 @@ final class Schemas {
             return "string duration";
         } else if (type == URI.class) {
             return "string uri";
+        } else if (type == Object.class) {
+            return "object null";
         }
         throw new AssertionError("no schema for " + type);
     }
