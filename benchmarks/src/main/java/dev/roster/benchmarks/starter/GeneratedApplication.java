@@ -8,13 +8,16 @@ import java.util.spi.ToolProvider;
 /**
  * The application of {@link ManyBeans}, with as many properties as beans. Of every ten beans, one has five
  * {@code @ConfigurationProperties}, four use that bean (one of them in its constructor), and five have a {@code @Value}.
- * It measures itself, and prints each result as a line {@code RESULT name value}.
+ * It measures itself, and prints each result as a line {@code RESULT name value}. {@link #PLAIN_CLASS} only starts it,
+ * and needs no starter.
  *
  * @param classes the directory of its class files
  * @param properties its configuration, without {@link #CHANGED}
  */
 record GeneratedApplication(Path classes, String properties) {
-    static final String MAIN_CLASS = "generated.Application";
+    static final String PLAIN_CLASS = "generated.Application";
+    static final String PROBING_CLASS = "generated.Probe";
+    static final String READY = "READY";
 
     /** The property that the benchmark changes whenever the application prints {@link #AWAITS_CHANGE}. */
     static final String CHANGED = "group0.field0";
@@ -31,14 +34,13 @@ record GeneratedApplication(Path classes, String properties) {
             import org.springframework.boot.SpringApplication;
             import org.springframework.boot.autoconfigure.SpringBootApplication;
             import org.springframework.boot.context.properties.ConfigurationProperties;
-            import org.springframework.context.event.EventListener;
+            import org.springframework.context.*;
             import org.springframework.stereotype.Component;
 
             @SpringBootApplication
             public class Application {
                 static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
                 static final Map<Long, Long> NANOS = new HashMap<>();
-                static final BlockingQueue<RosterConfigEvent> EVENTS = new LinkedBlockingQueue<>();
 
                 static long nanosOfAllThreads() {
                     for (long id : THREADS.getAllThreadIds()) {
@@ -47,14 +49,31 @@ record GeneratedApplication(Path classes, String properties) {
                     return NANOS.values().stream().mapToLong(Long::longValue).sum();
                 }
 
-                @EventListener
-                void on(RosterConfigEvent event) {
-                    EVENTS.add(event);
+                static ConfigurableApplicationContext start(String[] args) {
+                    var context = SpringApplication.run(Application.class, args);
+                    System.out.println("RESULT elapsed " + ManagementFactory.getRuntimeMXBean().getUptime() * 1_000_000);
+                    System.out.println("RESULT main " + THREADS.getCurrentThreadCpuTime());
+                    System.out.println("RESULT start " + nanosOfAllThreads());
+                    return context;
                 }
 
+                public static void main(String[] args) {
+                    start(args);
+                    System.out.println("READY");
+                }
+            }
+
+            class Probe {
+                static final ThreadMXBean THREADS = Application.THREADS;
+                static final BlockingQueue<RosterConfigEvent> EVENTS = new LinkedBlockingQueue<>();
+
                 public static void main(String[] args) throws Exception {
-                    var context = SpringApplication.run(Application.class, args);
-                    System.out.println("RESULT start " + nanosOfAllThreads());
+                    var context = Application.start(args);
+                    context.addApplicationListener(event -> {
+                        if (event instanceof PayloadApplicationEvent<?> one && one.getPayload() instanceof RosterConfigEvent found) {
+                            EVENTS.add(found);
+                        }
+                    });
                     Thread.sleep(2000);
                     PropertyForecasts forecasts = PropertyForecasts.of(context).orElseThrow();
                     for (String name : List.of("forecast", "repetition")) {
@@ -66,7 +85,7 @@ record GeneratedApplication(Path classes, String properties) {
                                 .map(property -> property + group.state() + group.detail())).sorted().toList().hashCode());
                     }
                     for (int i = 0; i < 6; i++) {
-                        long before = nanosOfAllThreads();
+                        long before = Application.nanosOfAllThreads();
                         System.out.println("AWAITS CHANGE");
                         RosterConfigEvent event = EVENTS.poll(2, TimeUnit.MINUTES);
                         if (!(event instanceof RosterConfigEvent.Applied)
@@ -76,7 +95,7 @@ record GeneratedApplication(Path classes, String properties) {
                         }
                         // The report of a change follows within a second.
                         Thread.sleep(1200);
-                        System.out.println("RESULT " + (i == 0 ? "first" : "later") + " " + (nanosOfAllThreads() - before));
+                        System.out.println("RESULT " + (i == 0 ? "first" : "later") + " " + (Application.nanosOfAllThreads() - before));
                     }
                     Runtime.getRuntime().halt(0);
                 }
