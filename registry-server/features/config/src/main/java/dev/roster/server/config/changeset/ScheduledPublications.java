@@ -10,9 +10,12 @@ import dev.roster.server.store.StoreException.UpgradeInProgressException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,13 +60,22 @@ public final class ScheduledPublications {
 
     /** Publishes the change sets that are due. After a store failure they are retried in the next round. */
     public void round() {
-        turns.round(() -> publisher.due().stream().map(key -> new Turn(key, key.namespace(), () -> {
+        turns.round(() -> publisher.due().stream()
+                .collect(Collectors.groupingBy(ChangeSetKey::namespace, LinkedHashMap::new, Collectors.toList()))
+                .entrySet().stream()
+                .map(due -> new Turn(due.getKey(), due.getKey(), () -> publishInOrder(due.getValue())))
+                .toList());
+    }
+
+    /** A store failure stops the rest, because a later change set may depend on an earlier one. */
+    private void publishInOrder(List<ChangeSetKey> keys) {
+        for (ChangeSetKey key : keys) {
             try {
                 publish(key);
             } catch (UpgradeInProgressException e) {
                 log.debug("Change set {} waits until the upgrade is finalized", key, e);
             }
-        })).toList());
+        }
     }
 
     private void publish(ChangeSetKey key) {

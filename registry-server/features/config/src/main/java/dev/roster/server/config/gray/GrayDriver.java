@@ -101,11 +101,6 @@ public final class GrayDriver {
 
     /** Evaluates every gray release. After a store failure it is retried in a later round. */
     public void round() {
-        promotions.round(this::evaluate);
-    }
-
-    /** Does all that is due except for the promotions, which it returns. */
-    private List<Turn> evaluate() {
         Instant now = clock.instant();
         Instant since = leadsSince;
         if (since == null) {
@@ -122,9 +117,10 @@ public final class GrayDriver {
         for (List<GrayRelease> group : groups) {
             isolated(group.getFirst(), () -> look(group, clock.instant(), settled, queue, holds).ifPresent(due::add));
         }
+        // A promotion that has ended meanwhile is not repeated, since the number of its release no longer matches.
+        promotions.round(() -> due);
         held.commit(holds);
         held.retain(all);
-        return due;
     }
 
     private static void isolated(GrayRelease release, Runnable work) {
