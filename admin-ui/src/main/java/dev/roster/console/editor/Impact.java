@@ -8,13 +8,18 @@ import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.PropertyOrigin;
+import dev.roster.api.config.PublishRequest;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.Reads;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.ServerAwayException;
 import dev.roster.internal.CipherMask;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,7 +36,7 @@ public record Impact(List<ClientRejection> rejections, List<Restart> restarts, b
     /** Of a change without a document. */
     public static final Impact NONE = new Impact(List.of(), List.of(), true);
 
-    /** Each takes up to four calls. */
+    /** Bounds the time that the checks of one page take. */
     private static final int MAX_ITEMS = 50;
     private static final int MAX_NAMES = 10;
 
@@ -55,12 +60,13 @@ public record Impact(List<ClientRejection> rejections, List<Restart> restarts, b
     /** Checks documents. A check that fails never stands in the way of a change, which may end an outage. */
     public static Impact of(Api api, String namespace, List<Document> documents) {
         List<Impact> all = new ArrayList<>();
-        for (Document one : documents.subList(0, Math.min(documents.size(), MAX_ITEMS))) {
-            try {
-                check(new Item(api, namespace, one.item), one).ifPresent(all::add);
-            } catch (ServerAwayException e) {
-                // Further checks would only keep the user waiting.
-                break;
+        try {
+            check(new Reads(api, namespace), documents.subList(0, Math.min(documents.size(), MAX_ITEMS)), all);
+        } catch (ServerAwayException e) {
+            // The result says that it is not complete.
+        } catch (RefusedException e) {
+            if (e.status() == 401) {
+                throw e;
             }
         }
         return new Impact(all.stream().flatMap(one -> one.rejections.stream()).toList(),
@@ -101,22 +107,37 @@ public record Impact(List<ClientRejection> rejections, List<Restart> restarts, b
         return origin != null && origin.value().contains(CipherMask.MASK);
     }
 
-    private static Optional<Impact> check(Item item, Document document) {
-        try {
-            Optional<ItemClients> clients = item.findClients();
-            if (clients.filter(known -> known.clients() == 0).isPresent()) {
-                return Optional.of(NONE);
+    /** Adds the impact of each document that can be checked. */
+    private static void check(Reads reads, List<Document> documents, List<Impact> all) {
+        record Watched(String item, ItemClients clients, PublishRequest next) {}
+        Iterator<Reads.Result<ItemClients>> found = reads
+                .ask(documents.stream().map(one -> Reads.of(one.item, "/clients", null)).toList(), ItemClients.class)
+                .iterator();
+        Map<Document, ItemClients> clients = new LinkedHashMap<>();
+        for (Document one : documents) {
+            Reads.Result<ItemClients> result = found.next();
+            if (result.problem().equals("config-not-found")) {
+                // Clients may be waiting for an item that does not exist yet.
+                clients.put(one, new Item(reads.api(), reads.namespace(), one.item).noClients());
+            } else if (result.body().filter(known -> known.clients() == 0).isPresent()) {
+                all.add(NONE);
+            } else {
+                result.body().ifPresent(known -> clients.put(one, known));
             }
-            // Clients may be waiting for an item that does not exist yet.
-            return Optional.ofNullable(document.format).or(() -> item.findCurrent().map(ConfigItem::format))
-                    .flatMap(format -> document.text.get().map(text -> of(item.name(), text, item.check(format, text),
-                            clients.orElseGet(item::noClients))));
-        } catch (RefusedException e) {
-            if (e.status() == 401) {
-                throw e;
-            }
-            return Optional.empty();
         }
+        Iterator<Reads.Result<ConfigItem>> current = reads.ask(clients.keySet().stream()
+                .filter(one -> one.format == null).map(one -> Reads.of(one.item, "?secrets=cipher", null)).toList(),
+                ConfigItem.class).iterator();
+        List<Watched> watched = new ArrayList<>();
+        clients.forEach((one, known) -> Optional.ofNullable(one.format)
+                .or(() -> current.next().body().map(ConfigItem::format))
+                .flatMap(format -> one.text.get().map(text -> new PublishRequest(format, text, null)))
+                .ifPresent(next -> watched.add(new Watched(one.item, known, next))));
+        Iterator<Reads.Result<ConfigCheck>> checks = reads
+                .ask(watched.stream().map(one -> Reads.of(one.item, "/check", one.next)).toList(), ConfigCheck.class)
+                .iterator();
+        watched.forEach(one -> checks.next().body().ifPresent(
+                check -> all.add(of(one.item, Objects.requireNonNull(one.next.content()), check, one.clients))));
     }
 
     /** Returns the value of the field {@code accept}. It changes with the reasons, not with the number of clients. */

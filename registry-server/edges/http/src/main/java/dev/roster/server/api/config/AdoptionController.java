@@ -14,6 +14,7 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.web.Batchable;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
@@ -64,6 +65,7 @@ final class AdoptionController {
 
     @GetMapping("/configs/{item}/clients")
     @RequiresRole(Role.READER)
+    @Batchable
     @Heavy
     ResponseEntity<ItemClients> clients(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @RequestParam(defaultValue = "") String contains, @RequestParam(required = false) @Nullable Long version,
