@@ -9,6 +9,7 @@ import dev.roster.server.config.edit.SettingsText.Slot;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.ParseCache;
+import dev.roster.server.config.format.ParseCache.Merged;
 import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.secret.SecretText;
 import java.util.ArrayList;
@@ -162,12 +163,16 @@ public final class CopyGuard {
     }
 
     private static Copy merge(Text source, Text target, Rule rule) {
-        SettingsText ours = source.settings();
-        SettingsText theirs = target.settings();
-        List<Slot> kept = ours.differences(theirs).stream().filter(slot -> rule.keeps(ours.get(slot), theirs.get(slot)))
-                .toList();
-        return new Copy(new Text(source.format(), ours.contentWith(theirs, kept)),
-                kept.stream().map(slot -> theirs.nameOf(slot, ours)).toList());
+        Merged<String> merged = ParseCache.merge(source.content(), target.content(),
+                List.of(source.format(), target.format(), rule.names, rule.targetParents, rule.sourceParents), () -> {
+                    SettingsText ours = source.settings();
+                    SettingsText theirs = target.settings();
+                    List<Slot> kept = ours.differences(theirs).stream()
+                            .filter(slot -> rule.keeps(ours.get(slot), theirs.get(slot))).toList();
+                    return new Merged<>(ours.with(theirs, kept).content(),
+                            kept.stream().map(slot -> theirs.nameOf(slot, ours)).toList());
+                });
+        return new Copy(new Text(source.format(), merged.content()), merged.notes());
     }
 
     /** An item may override another item's secret by a reference, or by a secret that the caller has selected. */

@@ -59,8 +59,7 @@ final class ItemSecrets {
                 replacedByUndo = entry.action() == Action.ROLLED_BACK || entry.action() == Action.DELETED;
             }
             items.findVersion(item, entry.version())
-                    .filter(version -> SecretText.hasToken(version.content())
-                            && tokens.addAll(SecretText.tokens(version.content())))
+                    .filter(version -> tokens.addAll(SecretText.tokens(version.content())))
                     .ifPresent(version -> earlier
                             .add(new KeptSecrets.Stored(version.entry().format(), version.content(), overridesPlain)));
         }

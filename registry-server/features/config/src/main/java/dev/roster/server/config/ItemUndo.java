@@ -8,6 +8,7 @@ import dev.roster.server.config.edit.SettingsText;
 import dev.roster.server.config.edit.SettingsText.Slot;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.ParseCache;
+import dev.roster.server.config.format.ParseCache.Merged;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.platform.Sha256;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ public final class ItemUndo {
         if (earlier == null || current == null || options.restoreSecrets()) {
             text = earlier;
         } else {
-            withSecrets(earlier, current, _ -> true).ifPresent(merged -> text = merged);
+            withSecrets(earlier, current, null).ifPresent(merged -> text = merged);
         }
     }
 
@@ -154,7 +155,7 @@ public final class ItemUndo {
             return;
         }
         if (!PropertyEdits.supports(undone.format)) {
-            text = current != null || !history.hasNext() || withSecrets(undone, history.next(), _ -> true).isPresent()
+            text = current != null || !history.hasNext() || withSecrets(undone, history.next(), null).isPresent()
                     ? undone
                     : null;
             return;
@@ -164,7 +165,7 @@ public final class ItemUndo {
         while (!open.isEmpty() && history.hasNext()) {
             Text version = history.next();
             Set<Slot> found = secretsOf(version).stream().filter(open::remove).collect(Collectors.toSet());
-            Text merged = found.isEmpty() ? undone : withSecrets(undone, version, found::contains).orElse(null);
+            Text merged = found.isEmpty() ? undone : withSecrets(undone, version, found).orElse(null);
             if (merged == null) {
                 text = current;
                 return;
@@ -187,36 +188,50 @@ public final class ItemUndo {
         }
     }
 
-    /** Returns an earlier text with some secrets of a later one. Without a result, it notes a conflict. */
-    private Optional<Text> withSecrets(Text earlier, Text later, Predicate<Slot> wanted) {
+    /**
+     * Returns an earlier text with some secrets of a later one. Without a result, it notes a conflict.
+     *
+     * @param wanted null for all
+     */
+    private Optional<Text> withSecrets(Text earlier, Text later, @Nullable Set<Slot> wanted) {
         if (!(SecretText.hasToken(later.content) || hasReferences) || (!PropertyEdits.supports(later.format)
                 && SecretText.tokens(earlier.content).equals(SecretText.tokens(later.content)))) {
             return Optional.of(earlier);
         }
         try {
-            SettingsText old = earlier.settings();
-            SettingsText now = later.settings();
-            List<Slot> differences = old.differences(now);
-            List<Slot> secrets = differences.stream().filter(wanted).filter(slot -> losesSecret(now, old, slot))
-                    .toList();
-            List<Slot> logins = now.loginsOf(secrets, differences);
-            Set<Slot> staying = new LinkedHashSet<>(secrets);
-            if (!options.overwrites()) {
-                staying.addAll(logins);
-            }
-            Optional<Text> result = secrets.isEmpty()
+            Merged<Staying> merged = ParseCache.merge(earlier.content, later.content,
+                    List.of(earlier.format, later.format, hasReferences, options, Optional.ofNullable(wanted)),
+                    () -> keepSecrets(earlier, later, wanted));
+            Optional<Text> result = merged.notes().isEmpty()
                     ? Optional.of(earlier)
-                    : Optional.of(new Text(earlier.format, old.contentWith(now, staying))).filter(valid);
-            result.ifPresentOrElse(_ -> {
-                secrets.forEach(slot -> (now.differsBesideSecrets(old, slot) ? conflicts : kept)
-                        .add(note(Reason.SECRET, slot, now, old)));
-                logins.forEach(slot -> conflicts.add(note(Reason.SECRET, slot, now, old)));
-            }, () -> conflict(Reason.SECRET));
+                    : Optional.of(new Text(earlier.format, merged.content())).filter(valid);
+            result.ifPresentOrElse(_ -> merged.notes().forEach(
+                    one -> (one.conflicts ? conflicts : kept).add(new Note(item.name(), one.name, Reason.SECRET))),
+                    () -> conflict(Reason.SECRET));
             return result;
         } catch (PropertyEditException e) {
             conflict(Reason.SECRET);
             return Optional.empty();
         }
+    }
+
+    /** A secret, or the login beside one. */
+    private record Staying(String name, boolean conflicts) {}
+
+    private Merged<Staying> keepSecrets(Text earlier, Text later, @Nullable Set<Slot> wanted) {
+        SettingsText old = earlier.settings();
+        SettingsText now = later.settings();
+        List<Slot> differences = old.differences(now);
+        List<Slot> secrets = differences.stream()
+                .filter(slot -> (wanted == null || wanted.contains(slot)) && losesSecret(now, old, slot)).toList();
+        List<Slot> logins = now.loginsOf(secrets, differences);
+        Set<Slot> staying = new LinkedHashSet<>(secrets);
+        if (!options.overwrites()) {
+            staying.addAll(logins);
+        }
+        return new Merged<>(secrets.isEmpty() ? earlier.content : old.with(now, staying).content(), Stream.concat(
+                secrets.stream().map(slot -> new Staying(now.nameOf(slot, old), now.differsBesideSecrets(old, slot))),
+                logins.stream().map(slot -> new Staying(now.nameOf(slot, old), true))).toList());
     }
 
     /** Returns false if the change cannot be taken back on its own. */

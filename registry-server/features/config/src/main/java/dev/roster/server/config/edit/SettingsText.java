@@ -6,7 +6,6 @@ import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
-import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.secret.SecretText;
 import java.util.ArrayList;
@@ -314,12 +313,6 @@ public final class SettingsText {
     public SettingsText with(SettingsText source, Collection<Slot> slots) {
         return new SettingsEditor(this, source, slots.stream().collect(Collectors.toMap(slot -> slot, _ -> source)),
                 Set.of(), null).edit(null);
-    }
-
-    /** Like {@link #with}, for whole texts. A preview and the change that follows it share the work. */
-    public String contentWith(SettingsText source, Collection<Slot> slots) {
-        return ParseCache.merge(content, source.content, List.of(format, source.format, List.copyOf(slots)),
-                () -> with(source, slots).content);
     }
 
     /** Like {@link #with}, from a source that has nothing. */

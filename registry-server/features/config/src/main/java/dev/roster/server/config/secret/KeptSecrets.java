@@ -14,12 +14,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -51,7 +52,7 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
     private static final ParseCache.Reader<Map<Property, Slot>> SLOTS = new ParseCache.Reader<>(KeptSecrets::findSlots,
             KeptSecrets::bytes);
 
-    /** All that is needed of an earlier version, and small enough to keep for many. */
+    /** All that is needed of most versions, and small enough to keep for many. */
     private static final ParseCache.Reader<Map<Property, Slot>> SECRET_SLOTS = new ParseCache.Reader<>(
             (format, content) -> slots(format, content).entrySet().stream()
                     .filter(one -> Exposures.mayHaveSecrets(one.getKey().value))
@@ -93,34 +94,43 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
     private List<DocumentText> exposed(DocumentFormat storedFormat, String stored, DocumentFormat format,
             String content, Set<String> plaintexts, SecretSearch search) {
         Map<Property, Slot> before = slots(storedFormat, stored);
-        Set<String> secretNames = new HashSet<>();
-        Set<Slot> secretSlots = new HashSet<>();
-        tokenSlots(storedFormat, stored).forEach(slot -> {
-            secretNames.add(slot.name);
-            secretSlots.add(slot);
-        });
         Map<Property, Slot> next = slots(format, content);
-        Set<String> moved = secretNames.isEmpty() ? Set.of() : movedNames(secretNames, next.values());
-        earlier.forEach(version -> tokenSlots(version.format, version.content).forEach(slot -> {
-            secretNames.add(slot.name);
-            if (version.overridesPlain) {
-                secretSlots.add(slot);
-            }
-        }));
-        Map<Slot, Set<String>> plainValues = new HashMap<>();
-        before.forEach((property, slot) -> {
-            if (!SecretText.hasToken(property.value)) {
-                plainValues.computeIfAbsent(slot, _ -> new HashSet<>(2)).add(property.value);
+        Map<Property, Slot> changed = new HashMap<>();
+        next.forEach((property, slot) -> {
+            if (!slot.equals(before.get(property)) && SecretText.exposes(property.value)) {
+                changed.put(property, slot);
             }
         });
-        return DocumentTexts.select(format, content, (document, path, value) -> {
-            Slot slot = Objects.requireNonNull(next.get(new Property(document, path, value)));
+        Map<Slot, Set<String>> plainValues = new HashMap<>();
+        changed.values().forEach(slot -> plainValues.put(slot, new HashSet<>()));
+        before.forEach((property, slot) -> {
+            Set<String> values = plainValues.get(slot);
+            if (values != null && !SecretText.hasToken(property.value)) {
+                values.add(property.value);
+            }
+        });
+        List<Slot> current = tokenSlots(storedFormat, stored).toList();
+        Set<Slot> secretSlots = new HashSet<>(current);
+        earlier.stream().filter(Stored::overridesPlain)
+                .flatMap(version -> tokenSlots(version.format, version.content)).forEach(secretSlots::add);
+        Set<String> secretNames = current.stream().map(Slot::name).collect(Collectors.toCollection(HashSet::new));
+        // Names matter only where there was no plain value, so earlier versions are rarely parsed.
+        boolean byName = plainValues.containsValue(Set.of());
+        Set<String> moved = byName ? movedNames(secretNames, next.values()) : Set.of();
+        earlier.stream().filter(_ -> byName).flatMap(version -> tokenSlots(version.format, version.content))
+                .forEach(slot -> secretNames.add(slot.name));
+        changed.entrySet().removeIf(one -> {
+            String value = one.getKey().value;
+            Slot slot = one.getValue();
             Set<String> plain = plainValues.getOrDefault(slot, Set.of());
-            return !plain.contains(value) && SecretText.exposes(value)
-                    && (plaintexts.contains(value) || search.isIn(value)
-                            || secretSlots.contains(slot) || (plain.isEmpty() && (secretNames.contains(slot.name)
-                                    || moved.contains(PlainPasswords.lastPart(slot.name)))));
-        }).texts();
+            return plain.contains(value) || !(plaintexts.contains(value) || search.isIn(value)
+                    || secretSlots.contains(slot) || (plain.isEmpty() && (secretNames.contains(slot.name)
+                            || moved.contains(PlainPasswords.lastPart(slot.name)))));
+        });
+        return changed.isEmpty()
+                ? List.of()
+                : DocumentTexts.select(format, content,
+                        (document, path, value) -> changed.containsKey(new Property(document, path, value))).texts();
     }
 
     /** Returns the last parts of those names that a text no longer has. */
@@ -159,13 +169,25 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
 
     private Set<String> plaintexts(DocumentFormat format, String stored) {
         Set<String> plaintexts = new HashSet<>(referenced);
-        earlier.forEach(version -> plaintexts.addAll(decrypted(version.format, version.content)));
+        List<DocumentText> places = comparesValues && SecretText.hasToken(stored)
+                ? SecretVault.texts(format, stored, false)
+                : List.of();
+        earlier.forEach(version -> plaintexts.addAll(decryptedAt(places, version)));
         if (!plaintexts.isEmpty()) {
             // A value that is plain by now has been declared to be no secret.
             slots(format, stored).keySet().forEach(property -> plaintexts.remove(property.value));
         }
         plaintexts.addAll(decrypted(format, stored));
         return plaintexts;
+    }
+
+    /** A secret decrypts only at its own path, so a version whose secrets fit the current places need not be parsed. */
+    private Collection<String> decryptedAt(List<DocumentText> places, Stored version) {
+        List<String> tokens = SecretText.tokens(version.content);
+        List<String> values = IntStream.range(0, Math.min(places.size(), tokens.size()))
+                .mapToObj(i -> vault.reveal(place, places.get(i).path(), tokens.get(i))).flatMap(Optional::stream)
+                .toList();
+        return values.size() == tokens.size() ? values : decrypted(version.format, version.content);
     }
 
     private Set<String> decrypted(DocumentFormat format, String stored) {

@@ -5,7 +5,6 @@ import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.format.ReferenceMarker;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -76,13 +75,19 @@ public final class SecretText {
     /** Returns the encrypted secrets of a text. */
     public static List<String> tokens(String text) {
         List<String> tokens = new ArrayList<>();
-        Matcher token = TOKENS.matcher(text);
-        // Searching for the prefix is many times faster than for the pattern.
-        for (int at = text.indexOf(SecretToken.PREFIX); at >= 0
-                && token.find(at); at = text.indexOf(SecretToken.PREFIX, token.end())) {
-            tokens.add(token.group());
+        // Every change of an item scans its recent versions, and the pattern takes several times as long.
+        for (int at = text.indexOf(SecretToken.PREFIX), end; at >= 0; at = text.indexOf(SecretToken.PREFIX, end)) {
+            end = at + SecretToken.PREFIX.length();
+            while (end < text.length() && isBase64Url(text.charAt(end))) {
+                end++;
+            }
+            tokens.add(text.substring(at, end));
         }
         return tokens;
+    }
+
+    private static boolean isBase64Url(char c) {
+        return c < 0x80 && (Character.isLetterOrDigit(c) || c == '_' || c == '-');
     }
 
     /** Returns a text with a mask in place of each encrypted secret. */

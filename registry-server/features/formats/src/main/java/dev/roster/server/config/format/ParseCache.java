@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,6 +28,7 @@ public final class ParseCache {
 
     private static final int ENTRY_BYTES = 300;
     private static final int RESULT_BYTES = 100;
+    private static final int NOTE_BYTES = 400;
 
     private static final Cache<Object, Results> KEPT = Caffeine.newBuilder().executor(Runnable::run)
             .scheduler(Scheduler.systemScheduler()).expireAfterAccess(MAX_IDLE).softValues().maximumWeight(MAX_BYTES)
@@ -70,17 +72,23 @@ public final class ParseCache {
         return content;
     }
 
+    /** A text that is made of parts of two others, and what there is to say about that. */
+    public record Merged<T>(String content, List<T> notes) {}
+
     /**
-     * Returns a text that is made of parts of two others. It counts as stored if both do.
+     * Returns a merged text, which counts as stored if both parts do. So a preview and its change share the work.
      *
      * @param recipe everything else that the result depends on
      */
-    public static String merge(String content, String other, Object recipe, Supplier<String> merger) {
+    public static <T> Merged<T> merge(String content, String other, Object recipe, Supplier<Merged<T>> merger) {
         record Merge(String other, Object recipe) {}
-        return isStored(content) && isStored(other)
-                ? stored(get(content, new Merge(other, recipe), merger,
-                        merged -> bytes(merged) + bytes(other)))
-                : merger.get();
+        if (!isStored(content) || !isStored(other)) {
+            return merger.get();
+        }
+        Merged<T> merged = get(content, new Merge(other, recipe), merger,
+                one -> bytes(one.content) + bytes(other) + (long) NOTE_BYTES * one.notes.size());
+        var _ = stored(merged.content);
+        return merged;
     }
 
     /**

@@ -88,13 +88,16 @@ final class YamlCheck {
         TracingConstructor constructor = new TracingConstructor(options);
         StreamReader reader = new StreamReader(content);
         try {
-            Composer composer = new Composer(new BoundedEvents(new ParserImpl(reader, options)), RESOLVER, options);
+            BoundedEvents events = new BoundedEvents(new ParserImpl(reader, options));
+            Composer composer = new Composer(events, RESOLVER, options);
             List<Node> documents = new ArrayList<>();
             while (composer.checkNode()) {
                 documents.add(composer.getNode());
                 new Shape().checkTop(documents.getLast());
             }
             documents.forEach(constructor::makeValues);
+            // Scanning is most of the work, and the properties of a valid text are usually read next.
+            var _ = ParseCache.briefly(content, Event.class, () -> events.seen);
             return Optional.empty();
         } catch (ShapeException e) {
             return flaw(content, e.where, e.problem);
@@ -109,6 +112,18 @@ final class YamlCheck {
             // The scanner does not check that an escape has digits, or that they fit an int.
             return flaw(content, reader.getMark(), "found an escape sequence without a valid character code");
         }
+    }
+
+    /** Returns the parser's events of a text, without checking its structure. */
+    static List<Event> events(String content) {
+        return ParseCache.briefly(content, Event.class, () -> {
+            Parser parser = new ParserImpl(new StreamReader(content), options());
+            List<Event> events = new ArrayList<>();
+            while (!parser.checkEvent(Event.ID.StreamEnd)) {
+                events.add(parser.getEvent());
+            }
+            return events;
+        });
     }
 
     static LoaderOptions options() {
@@ -257,6 +272,7 @@ final class YamlCheck {
     /** A parser that fails once a document has too many values. */
     private static final class BoundedEvents implements Parser {
         private final Parser parser;
+        private final List<Event> seen = new ArrayList<>();
         private int values;
 
         BoundedEvents(Parser parser) {
@@ -279,6 +295,7 @@ final class YamlCheck {
             if (event instanceof NodeEvent && ++values > DocumentFormat.MAX_VALUES) {
                 throw new ShapeException(event.getStartMark(), DocumentFormat.TOO_MANY_VALUES);
             }
+            seen.add(event);
             return event;
         }
     }

@@ -4,6 +4,7 @@ import dev.roster.server.config.format.SourceNode.Entry;
 import dev.roster.server.config.format.SourceNode.Style;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,14 +21,11 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.NodeId;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.parser.Parser;
-import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Reads valid YAML from parser events, because composed nodes no longer show aliases. */
 final class YamlSource {
     private final String text;
-    private final Parser parser;
+    private final Iterator<Event> events;
     private final Scalars scalars = new Scalars();
     private final Map<String, SourceNode> anchored = new HashMap<>();
     /** The character offset of each code point, in which the parser counts; empty if both are the same. */
@@ -36,7 +34,7 @@ final class YamlSource {
 
     private YamlSource(String text) {
         this.text = text;
-        parser = new ParserImpl(new StreamReader(text), YamlCheck.options());
+        events = YamlCheck.events(text).iterator();
         offsets = text.codePointCount(0, text.length()) == text.length()
                 ? new int[0]
                 : IntStream.rangeClosed(0, text.length())
@@ -51,8 +49,8 @@ final class YamlSource {
     private static List<SourceNode> parse(String content) {
         YamlSource source = new YamlSource(content);
         List<SourceNode> documents = new ArrayList<>();
-        while (!source.parser.checkEvent(Event.ID.StreamEnd)) {
-            if (source.parser.getEvent() instanceof NodeEvent top) {
+        while (source.events.hasNext()) {
+            if (source.events.next() instanceof NodeEvent top) {
                 documents.add(source.node(top));
             }
         }
@@ -113,8 +111,8 @@ final class YamlSource {
         boolean bracket = event.isFlow() && text.startsWith(mapping ? "{" : "[", valueStart);
         int at = bracket ? valueStart + 1 : valueStart;
         List<Entry> entries = new ArrayList<>();
-        Event next = parser.getEvent();
-        for (; !(next instanceof CollectionEndEvent); next = parser.getEvent()) {
+        Event next = events.next();
+        for (; !(next instanceof CollectionEndEvent); next = events.next()) {
             int previousEnd = scalarEnd;
             int entryStart = skipSpace(at);
             if (event.isFlow() && text.startsWith(",", entryStart)) {
@@ -127,7 +125,7 @@ final class YamlSource {
                 int keyEnd = keyNode.end();
                 key = key(keyNode.resolved());
                 indicatorEnd = text.startsWith(":", skipSpace(keyEnd)) ? skipSpace(keyEnd) + 1 : keyEnd;
-                next = parser.getEvent();
+                next = events.next();
             }
             SourceNode value = node(next);
             if (value.start() == value.end()) {

@@ -55,8 +55,8 @@ class ParseCacheTest {
                 ParseCache.stored(copy("b: 1")))) {
             reader.read(YAML, ParseCache.merge(ParseCache.stored(copy(text)), other, "append", () -> {
                 merged.add(other);
-                return text + "\n" + other;
-            }));
+                return new ParseCache.Merged<>(text + "\n" + other, List.of());
+            }).content());
         }
 
         assertThat(merged).containsExactly("a: 1", "a: 1", "b: 1");
