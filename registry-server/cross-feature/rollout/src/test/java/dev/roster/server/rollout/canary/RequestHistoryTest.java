@@ -59,9 +59,9 @@ class RequestHistoryTest extends TwoMembers {
 
     @Test
     void silentServicesMakeRoomForNewOnes() {
-        RequestHistory small = new RequestHistory(new NoPeers(), _ -> true, 16 << 20, local.clock);
+        RequestHistory small = new RequestHistory(new NoPeers(), _ -> true, 64 << 20, local.clock);
         CallCounts counts = CallCounts.of("", 0, 0, 0, List.of(10));
-        for (int i = 0; i < 1000; i++) {
+        for (int i = 0; i < 1200; i++) {
             small.called(WEB, new ServiceKey(SHOP, new ServiceName("preview-" + i)), counts);
             small.send();
         }
@@ -71,6 +71,10 @@ class RequestHistoryTest extends TwoMembers {
 
         local.pass(Duration.ofMinutes(6));
         small.maintain();
+        for (int i = 0; i < 30; i++) {
+            small.called(WEB, new ServiceKey(SHOP, new ServiceName("new-" + i)), counts);
+        }
+        small.send();
         small.called(WEB, ORDERS, counts);
         small.send();
 
