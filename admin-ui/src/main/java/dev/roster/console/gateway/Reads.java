@@ -27,7 +27,7 @@ public record Reads(Api api, String namespace) {
     /** The response to one read. */
     public record Result<T>(Optional<T> body, String problem) {}
 
-    /** @param document the body of a check; null for a {@code GET} */
+    /** Returns a read below an item: a check of the document, or without one a {@code GET}. */
     public static ConfigRead of(String item, String below, @Nullable PublishRequest document) {
         return new ConfigRead(document == null ? "GET" : "POST",
                 "/configs/" + UriUtils.encode(item, StandardCharsets.UTF_8) + below, document, null);
