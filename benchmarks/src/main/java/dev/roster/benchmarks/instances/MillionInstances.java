@@ -1,7 +1,7 @@
 package dev.roster.benchmarks.instances;
 
-import dev.roster.benchmarks.console.Visitor;
 import dev.roster.benchmarks.measure.ProcessorUse;
+import dev.roster.benchmarks.measure.Visitor;
 import dev.roster.benchmarks.registry.ServerHeap;
 import dev.roster.benchmarks.server.HttpLoad;
 import dev.roster.test.RosterProcess;
@@ -106,7 +106,7 @@ public final class MillionInstances {
     /** Each load follows a change in the namespace, as it would in a cluster of this size. */
     private void loadPages() throws IOException, InterruptedException {
         System.out.printf(Locale.ROOT, "%n| Page | First load, ms | Median of ten, ms |%n| --- | ---: | ---: |%n");
-        try (Visitor visitor = new Visitor(reader.address(), members.cluster.token())) {
+        try (Visitor visitor = new Visitor(reader.address())) {
             visitor.signIn("admin", members.cluster.adminPassword());
             for (String page : PAGES) {
                 long[] millis = new long[11];

@@ -1,4 +1,4 @@
-package dev.roster.benchmarks.console;
+package dev.roster.benchmarks.measure;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,13 +13,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
-/** Asks one server for pages as a browser does, with a session and compression, and for answers of the API with a token. */
+/** Asks one server for pages as a browser does, with a session and compression. */
 public final class Visitor implements AutoCloseable {
     private static final Pattern CSRF = Pattern.compile("name=\"_csrf\"[^>]*value=\"([^\"]*)\"");
     private static final int OK = 200;
@@ -27,15 +26,21 @@ public final class Visitor implements AutoCloseable {
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
             .cookieHandler(new CookieManager()).build();
     private final URI server;
-    private final String token;
+    private String csrf = "";
 
-    public Visitor(URI server, String token) {
+    public Visitor(URI server) {
         this.server = server;
-        this.token = token;
     }
 
     public void signIn(String user, String password) throws IOException, InterruptedException {
+        readToken("/sign-in");
         http.send(form("/sign-in", Map.of("username", user, "password", password)), BodyHandlers.discarding());
+        readToken("/account");
+    }
+
+    private void readToken(String path) throws IOException, InterruptedException {
+        csrf = CSRF.matcher(new String(unpacked(send(page(path))), StandardCharsets.UTF_8)).results().findFirst()
+                .orElseThrow().group(1);
     }
 
     /** Returns the request for a page below {@code /console}. */
@@ -43,26 +48,13 @@ public final class Visitor implements AutoCloseable {
         return toConsole(path).build();
     }
 
-    /** Opens a page for its token against forged forms, and returns the request that posts fields to it. */
-    HttpRequest form(String path, Map<String, String> fields) throws IOException, InterruptedException {
-        Matcher csrf = CSRF.matcher(new String(unpacked(send(page(path))), StandardCharsets.UTF_8));
-        if (!csrf.find()) {
-            throw new IllegalStateException("the page " + path + " has no form");
-        }
-        String body = Stream.concat(Stream.of(Map.entry("_csrf", csrf.group(1))), fields.entrySet().stream())
+    /** Returns the request that posts fields to a page, with the session's token against forged forms. */
+    public HttpRequest form(String path, Map<String, String> fields) {
+        String body = Stream.concat(Stream.of(Map.entry("_csrf", csrf)), fields.entrySet().stream())
                 .map(field -> field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
         return toConsole(path).header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(BodyPublishers.ofString(body)).build();
-    }
-
-    /** Returns the request for a path below {@code /api/v1}. */
-    HttpRequest api(String path) {
-        return toApi(path).build();
-    }
-
-    HttpRequest api(String path, String json) {
-        return toApi(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(json)).build();
     }
 
     /** Returns the answer as it came over the wire. Any status but 200 is a failure, so no error page is measured. */
@@ -74,7 +66,7 @@ public final class Visitor implements AutoCloseable {
         return answer;
     }
 
-    static byte[] unpacked(HttpResponse<byte[]> answer) throws IOException {
+    private static byte[] unpacked(HttpResponse<byte[]> answer) throws IOException {
         if (answer.headers().firstValue("Content-Encoding").isEmpty()) {
             return answer.body();
         }
@@ -86,10 +78,6 @@ public final class Visitor implements AutoCloseable {
     private HttpRequest.Builder toConsole(String path) {
         return HttpRequest.newBuilder(server.resolve("/console" + path)).header("Accept", "text/html")
                 .header("Accept-Encoding", "gzip");
-    }
-
-    private HttpRequest.Builder toApi(String path) {
-        return HttpRequest.newBuilder(server.resolve("/api/v1" + path)).header("Authorization", "Bearer " + token);
     }
 
     @Override
