@@ -113,7 +113,7 @@ abstract class OrdinaryApplicationContract {
         assertThat(servicesThatNeedAttention()).isOne();
         assertThat(page("/services/billing", "denied")).contains("Access to configuration is denied", "billing-prod");
 
-        console.press("Grant to application:default:billing");
+        console.press("Grant to billing");
 
         soon(() -> assertThat(billing.get("/observed")).contains("\"poolSize\":7"));
         soon(() -> assertThat(servicesThatNeedAttention()).isZero());
