@@ -92,7 +92,7 @@ class ActionsByRoleIT extends ServerTest {
         List<String> differences = new ArrayList<>();
         Map<String, Visitor.Way> offered = new TreeMap<>();
         for (Visitor visitor : visitors) {
-            int tried = visitor.crawl("/console", "/console/search?q=" + OPEN);
+            int tried = visitor.crawl();
             System.out.printf("%s tried %d links and forms, which lead to %d writes%n", visitor.name, tried,
                     visitor.effects.size());
             visitor.effects.forEach(offered::putIfAbsent);

@@ -61,8 +61,8 @@ final class Visitor {
     }
 
     /** Returns how many pages and forms it tried. */
-    int crawl(String... starts) {
-        Stream.of(starts).forEach(start -> follow(start, "the start"));
+    int crawl() {
+        follow("/console", "the start");
         while (!waiting.isEmpty()) {
             waiting.poll().run();
         }
@@ -74,7 +74,12 @@ final class Visitor {
         if (!effects.containsKey(effect) && paths.contains(URI.create(ofAnother.page).getRawPath())) {
             everyChoice = true;
             seen.clear();
-            read(browser.open(ofAnother.page), ofAnother.page, 0);
+            // A comparison opens with another target for each user, who can then choose this one.
+            String target = ofAnother.form.fields().get("to");
+            String page = ofAnother.page + (target != null && ofAnother.page.matches(".*/compare\\?(?!(.*&)?to=).*")
+                    ? "&to=" + target
+                    : "");
+            read(browser.open(page), page, 0);
             while (!effects.containsKey(effect) && !waiting.isEmpty()) {
                 waiting.poll().run();
             }
