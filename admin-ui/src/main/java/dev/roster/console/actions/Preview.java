@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 record Preview(List<Instance> chosen, Map<String, BulkResult.Change> changes, Traffic before, Traffic after) {
     private static final int MAX_ROWS = 100;
 
+    /** Just above a third of the traffic, which adds half to the load of the others. */
+    private static final double LARGE_SHARE = 0.334;
+
     static Preview of(ServiceInstances service, List<Instance> chosen, BulkResult result, Api api) {
         double threshold = service.protection().threshold();
         Map<String, BulkResult.Change> changes = new LinkedHashMap<>();
@@ -80,7 +83,9 @@ record Preview(List<Instance> chosen, Map<String, BulkResult.Change> changes, Tr
         if (after.taking() == before.taking()) {
             return Verdict.SHIFT;
         }
-        return after.taking() * 3 < before.taking() * 2 ? Verdict.MUCH : Verdict.LESS;
+        double moved = before.shares().keySet().stream().filter(id -> after.share(id) == 0).mapToDouble(before::share)
+                .sum();
+        return moved > LARGE_SHARE ? Verdict.MUCH : Verdict.LESS;
     }
 
     /** Zones in which no instance would take traffic any more. */

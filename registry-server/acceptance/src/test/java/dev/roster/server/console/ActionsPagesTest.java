@@ -82,6 +82,18 @@ class ActionsPagesTest extends ConsoleTest {
     }
 
     @Test
+    void judgesTheLoadOnTheOthersByTheTrafficThatMoves() {
+        register("stock", "large", ",\"weight\":19");
+        register("stock", "small", "");
+        signInAsAdmin();
+
+        open("/services/stock/actions?do=drain&id=small");
+        assertThat(verdict()).startsWith("The others take over");
+        open("/services/stock/actions?do=drain&id=large");
+        assertThat(verdict()).startsWith("Load on the others would rise sharply");
+    }
+
+    @Test
     void saysWhatCallersWouldNotice() {
         call("PUT", "/services/orders/definition", "{\"protectionThreshold\":0.9}");
         call("PUT", "/services/orders/instances/a/override", "{\"status\":\"down\"}");
