@@ -18,9 +18,11 @@ import dev.roster.console.activity.ActivityRow.Line;
 import dev.roster.console.flags.FlagSentences;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Address;
+import dev.roster.console.layout.Moments;
 import dev.roster.console.layout.ServerTexts;
 import dev.roster.console.session.Rights;
 import dev.roster.internal.CipherMask;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -39,10 +41,12 @@ public class ActivityRows {
 
     private final MessageSource messages;
     private final FlagSentences flags;
+    private final Moments moments;
 
-    ActivityRows(MessageSource messages, FlagSentences flags) {
+    ActivityRows(MessageSource messages, FlagSentences flags, Moments moments) {
         this.messages = messages;
         this.flags = flags;
+        this.moments = moments;
     }
 
     /**
@@ -74,8 +78,10 @@ public class ActivityRows {
         }
         ChangeSetSummary set = entry.changeSet();
         if (decision != null && set != null) {
+            String said = decision.comment();
             return plain(entry, Address.of(ns, "changes", Long.toString(set.id())), text("decision." + decision.kind()),
-                    decision.comment(), decision.by());
+                    said != null && decision.kind().equals("scheduled") ? moments.full(Instant.parse(said)) : said,
+                    decision.by());
         }
         TemporaryLogLevel level = entry.logLevel();
         if (level != null) {

@@ -31,6 +31,16 @@ class ConversationPagesTest extends ChangesTest {
     }
 
     @Test
+    void theActivityShowsTheTimeOfAScheduleAsOtherTimes() {
+        String day = LocalDate.now().plusDays(3).toString();
+        as(eve, "/changes/1");
+        push("Schedule 1 item", Map.of("at", day + "T12:00"));
+
+        as(eve, "/activity");
+        assertThat(shown("main")).contains("was scheduled", day + " 12:00").doesNotContain(day + "T12");
+    }
+
+    @Test
     void theHomePageFollowsWhoseTurnItIs() {
         assertThat(tasks(eve)).isEmpty();
         assertThat(tasks(bob)).contains("Pools", "eve asks for a review");
