@@ -101,7 +101,7 @@ class ChangeSetController {
         try {
             api.tell(call.replacing(number));
             Flash.done(redirect, "set." + step + ".done", item);
-            return "redirect:/console/ns/{ns}/changes/{id}";
+            return "redirect:/console/ns/{ns}/changes/{id}" + (step.equals("comment") ? "#comment" : "");
         } catch (RefusedException e) {
             Forms.showRefusal(e, model, response);
             model.addAttribute("seen", step.equals("comment") ? null : number).addAttribute("untimely",

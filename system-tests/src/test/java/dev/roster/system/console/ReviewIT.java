@@ -96,6 +96,7 @@ class ReviewIT {
             assertThat(rita.button("Comment")).isVisible();
             rita.field("Add a comment").fill("Support needs a day's notice.");
             rita.press("Comment");
+            assertThat(rita.field("Add a comment")).isFocused();
         }
 
         bob.press("Approve 1 item");
