@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +112,8 @@ public final class ValueWriter {
     /** Writes a map, in the order of its keys. */
     public ValueWriter textMap(Map<String, String> map) {
         count(map.size());
-        new TreeMap<>(map).forEach((key, value) -> text(key).text(value));
+        boolean isSorted = map.size() < 2 || (map instanceof SortedMap<?, ?> sorted && sorted.comparator() == null);
+        (isSorted ? map : new TreeMap<>(map)).forEach((key, value) -> text(key).text(value));
         return this;
     }
 

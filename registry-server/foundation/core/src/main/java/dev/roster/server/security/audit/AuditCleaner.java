@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -38,9 +37,6 @@ import java.util.stream.Stream;
  * so every release can verify it. Not thread-safe.
  */
 final class AuditCleaner {
-
-    /** High-volume actions of applications, which some sites run with a user's token. */
-    private static final Pattern MASS = Pattern.compile("instance\\.(de)?register|key\\..*");
 
     /** Approximate limits on what one transaction carries forward; a command may have 2 MB. */
     private static final int CARRIED_AT_ONCE = 200;
@@ -103,6 +99,8 @@ final class AuditCleaner {
      */
     private record Cut(AuditMark last, Kept kept) {}
 
+    private record Carried(long revision, AuditEntry entry) {}
+
     /**
      * The current state of the chain.
      *
@@ -141,19 +139,19 @@ final class AuditCleaner {
         if (link(view, cut.last().number()).filter(last -> last.mark().equals(cut.last())).isEmpty()) {
             return false;
         }
-        List<AuditLink> carried = new ArrayList<>();
+        List<Carried> carried = new ArrayList<>();
         AuditLink last = collect(view, chain.dropped().number() + 1, cut, carried);
         return drop(chain.unchanged(), chain.dropped().number() + 1, last, chain.end(), carried,
                 view.revision().value());
     }
 
-    private boolean drop(List<Compare> conditions, long first, AuditLink last, AuditMark end, List<AuditLink> carried,
+    private boolean drop(List<Compare> conditions, long first, AuditLink last, AuditMark end, List<Carried> carried,
             long revision) {
         List<Operation> operations = new ArrayList<>();
         operations.add(new DeleteKeys(AuditKeys.entries(first, last.number())).withoutPrevious());
         operations.add(new PutKey(AuditKeys.ANCHOR, last.mark().write()).withoutPrevious());
         AuditMark mark = end;
-        for (AuditLink one : carried) {
+        for (Carried one : carried) {
             AuditLink again = AuditLink.after(mark, one.revision(), one.entry().carriedOn(clock.instant()));
             operations.add(new PutKey(AuditKeys.entry(again.number()), again.write()).withoutPrevious());
             mark = again.mark();
@@ -167,15 +165,16 @@ final class AuditCleaner {
     }
 
     /** Reads entries up to the cut or the transaction limit; returns the last one, and collects those to keep. */
-    private AuditLink collect(ReadView view, long first, Cut cut, List<AuditLink> kept) {
+    private AuditLink collect(ReadView view, long first, Cut cut, List<Carried> kept) {
         Instant oldest = oldest();
         int bytes = 0;
         Iterator<AuditLink> links = links(view, first, Math.min(cut.last().number(), first + DROPPED_AT_ONCE - 1))
                 .iterator();
         AuditLink link = links.next();
         while (true) {
-            if (isKept(link, cut) && !isOld(link, oldest)) {
-                kept.add(link);
+            AuditEntry entry = isKept(link, cut) ? link.entry() : null;
+            if (entry != null && !entry.at().isBefore(oldest)) {
+                kept.add(new Carried(link.revision(), entry));
                 bytes += link.canonical().size();
             }
             if (kept.size() == CARRIED_AT_ONCE || bytes > MAX_CARRIED_BYTES || !links.hasNext()) {
@@ -196,8 +195,13 @@ final class AuditCleaner {
 
     /** Returns an empty text for the entry of an application, of a job, or of a program with a user's token. */
     private static String roleOfPerson(AuditLink link) {
-        String role = AuditEntry.roleOfUser(link.canonical());
-        return isPerson(role) && !MASS.matcher(link.entry().action()).matches() ? role : "";
+        String role = AuditEntry.roleOfUser(link.canonical(), AuditCleaner::isMass);
+        return isPerson(role) ? role : "";
+    }
+
+    /** High-volume actions of applications, which some sites run with a user's token. */
+    private static boolean isMass(String action) {
+        return action.equals("instance.register") || action.equals("instance.deregister") || action.startsWith("key.");
     }
 
     private static boolean isPerson(String role) {

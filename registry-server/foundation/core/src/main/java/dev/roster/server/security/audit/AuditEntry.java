@@ -15,7 +15,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,14 +74,14 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
     }
 
     private static Map<String, String> cut(Map<String, String> target) {
-        Map<String, String> cut = new TreeMap<>();
+        SortedMap<String, String> cut = new TreeMap<>();
         for (Map.Entry<String, String> entry : target.entrySet()) {
             if (cut.size() == MAX_TARGETS) {
                 break;
             }
             cut.put(cut(entry.getKey()), cut(entry.getValue()));
         }
-        return Collections.unmodifiableMap(cut);
+        return Collections.unmodifiableSortedMap(cut);
     }
 
     private static String cut(String text) {
@@ -143,12 +145,22 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
         return writer.toBytes();
     }
 
-    /** Returns the role of the user of an encoded entry, without decoding the rest of it; empty for anyone but a user. */
-    static String roleOfUser(Value canonical) {
+    /**
+     * Returns the role of the user of an encoded entry, without decoding the rest of it. It is empty for anyone but a user,
+     * and for the actions to leave out.
+     */
+    static String roleOfUser(Value canonical, Predicate<String> isLeftOut) {
         ValueReader reader = new ValueReader(canonical, VERSION);
         reader.instant("at");
         reader.text("member");
-        return !Caller.isApplication(reader.text("caller")) && reader.flag("known") ? reader.text("role") : "";
+        if (Caller.isApplication(reader.text("caller")) || !reader.flag("known")) {
+            return "";
+        }
+        String role = reader.text("role");
+        reader.optionalText("token");
+        reader.text("address");
+        reader.optionalText("requestId");
+        return isLeftOut.test(reader.text("action")) ? "" : role;
     }
 
     /** Decodes the canonical encoding. */

@@ -16,8 +16,8 @@ final class AuditKeys {
 
     private AuditKeys() {}
 
-    static Key pending(Instant at, long random) {
-        return Key.of("audit/pending/" + hex(at.toEpochMilli()) + '-' + hex(random));
+    static Key pending(Instant at, long serial) {
+        return Key.of("audit/pending/" + hex(at.toEpochMilli()) + '-' + hex(serial));
     }
 
     static Key entry(long number) {

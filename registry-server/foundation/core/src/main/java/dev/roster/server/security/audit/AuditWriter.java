@@ -15,6 +15,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Creates audit entries for this member. Thread-safe. */
@@ -24,7 +25,8 @@ public final class AuditWriter implements AuditStamp {
 
     private final String member;
     private final InstantSource clock;
-    private final SecureRandom random;
+    /** Starts at random, so that the keys of members and of restarts differ. */
+    private final AtomicLong serial;
 
     /**
      * Creates the writer.
@@ -34,7 +36,7 @@ public final class AuditWriter implements AuditStamp {
     public AuditWriter(String member, InstantSource clock, SecureRandom random) {
         this.member = member;
         this.clock = clock;
-        this.random = random;
+        this.serial = new AtomicLong(random.nextLong());
     }
 
     @Override
@@ -72,6 +74,6 @@ public final class AuditWriter implements AuditStamp {
 
     /** Returns the operation that stores an entry as pending. */
     PutKey put(AuditEntry entry) {
-        return new PutKey(AuditKeys.pending(entry.at(), random.nextLong()), Value.of(entry.canonical()));
+        return new PutKey(AuditKeys.pending(entry.at(), serial.incrementAndGet()), Value.of(entry.canonical()));
     }
 }

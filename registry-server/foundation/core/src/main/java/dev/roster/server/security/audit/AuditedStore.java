@@ -16,9 +16,9 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /**
  * A store decorator that adds the audit entry of the current {@link AuditContext} to each writing transaction, so that
@@ -88,13 +88,23 @@ public final class AuditedStore extends ForwardingStore {
 
     /** One entry stands for all that a branch does, whichever way its nested transactions go. */
     private static List<Operation> withEntry(List<Operation> branch, Operation entry) {
-        return mayChange(branch) ? Stream.concat(branch.stream(), Stream.of(entry)).toList() : branch;
+        if (!mayChange(branch)) {
+            return branch;
+        }
+        List<Operation> all = new ArrayList<>(branch.size() + 1);
+        all.addAll(branch);
+        all.add(entry);
+        return all;
     }
 
     private static int count(List<Operation> branch) {
-        return branch.stream()
-                .mapToInt(one -> one instanceof Txn nested ? 1 + count(nested.then()) + count(nested.otherwise()) : 1)
-                .sum();
+        int count = branch.size();
+        for (Operation operation : branch) {
+            if (operation instanceof Txn nested) {
+                count += count(nested.then()) + count(nested.otherwise());
+            }
+        }
+        return count;
     }
 
     private static boolean mayChange(List<Operation> branch) {

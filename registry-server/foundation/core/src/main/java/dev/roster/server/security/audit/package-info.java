@@ -13,7 +13,7 @@
  * <p>Keys:
  *
  * <ul>
- *   <li>{@code audit/pending/<milliseconds since 1970>-<random>}: an entry that is not in the chain yet
+ *   <li>{@code audit/pending/<milliseconds since 1970>-<serial number>}: an entry that is not in the chain yet
  *   <li>{@code audit/entry/<number>}: an entry of the chain, with its hash and the one before; numbers begin at 1
  *   <li>{@code audit/head}: number and hash of the last one
  *   <li>{@code audit/anchor}: number and hash of the last one that was dropped, if any

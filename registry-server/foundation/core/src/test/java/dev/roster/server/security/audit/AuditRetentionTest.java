@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is dropped when the log is full or old, and what of admins is carried on. */
 class AuditRetentionTest extends AuditFixture {
@@ -125,6 +127,20 @@ class AuditRetentionTest extends AuditFixture {
         assertThat(find(new AuditQuery("the-editor", null, null, null, null, null))).singleElement()
                 .matches(number -> number > 1000);
         assertThat(verify().flaw()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"instance.register", "instance.deregister", "key.put"})
+    void dropsMassActionsThatAProgramDoesWithTheTokenOfAnAdmin(String action) {
+        AuditSealer strict = sealer(new AuditPolicy(100, Duration.ofDays(30)));
+        put(1);
+        for (int i = 1; i <= 150; i++) {
+            admin(action, "n" + i);
+        }
+        strict.round();
+
+        assertThat(find(new AuditQuery("the-editor", null, null, null, null, null))).hasSize(1);
+        assertThat(entries()).hasSizeLessThanOrEqualTo(101);
     }
 
     /** Servers of d517db3 search for what is too old by halves: it must all stand in front. */
