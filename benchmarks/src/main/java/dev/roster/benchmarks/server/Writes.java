@@ -1,7 +1,5 @@
 package dev.roster.benchmarks.server;
 
-import dev.roster.api.security.Role;
-import dev.roster.api.security.TokenRequest;
 import dev.roster.benchmarks.etcd.EtcdGroup;
 import dev.roster.benchmarks.keys.Cluster;
 import dev.roster.benchmarks.keys.Operation;
@@ -10,8 +8,6 @@ import dev.roster.benchmarks.measure.RatioTable;
 import dev.roster.benchmarks.measure.WorkDirectory;
 import dev.roster.benchmarks.nacos.BesideNacos;
 import dev.roster.benchmarks.zookeeper.BesideZooKeeper;
-import dev.roster.client.Credentials;
-import dev.roster.client.RosterClient;
 import dev.roster.test.FreePorts;
 import dev.roster.test.RosterCluster;
 import java.io.IOException;
@@ -20,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -40,14 +35,11 @@ public final class Writes {
     private static final List<Integer> CLIENTS = List.of(1, 16, 64);
     private static final Duration ROUND = Duration.ofSeconds(2);
     private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
-    private static final String VALUE = Base64.getEncoder().encodeToString(new byte[256]);
-    /** Enough that no namespace reaches its limit of instances. */
-    private static final int NAMESPACES = 16;
 
     private final int members;
     private final Duration warmUp;
     private final int rounds;
-    private long sent;
+    private final WriteRequests requests = new WriteRequests();
 
     private interface Rate {
         double measure(int clients, Duration duration) throws IOException;
@@ -91,14 +83,7 @@ public final class Writes {
                             .property("roster.protocol.anonymous-role", "editor")
                             .property("roster.protocol.etcd.port", ports.getLast().toString());
                 })) {
-            double first = gatewayPuts(ports).measure(16, TEN_SECONDS);
-            List<ProcessHandle> processes = ours.members().stream()
-                    .map(one -> ProcessHandle.of(one.pid()).orElseThrow()).toList();
-            awaitCompilers(processes);
-            row("puts in the first 10 s, 16 clients",
-                    format("%.2f", first / gatewayPuts(theirs.clientPorts()).measure(16, TEN_SECONDS)),
-                    format("%,.0f", first));
-
+            List<ProcessHandle> processes = processes(ours);
             Cluster roster = Cluster.filled(ports, processes);
             Cluster etcd = Cluster.filled(theirs.clientPorts(), theirs.processes());
             compare("put by gRPC", processes, grpcPuts(roster), grpcPuts(etcd));
@@ -111,32 +96,15 @@ public final class Writes {
 
             List<Integer> api = roster.ports().stream().map(port -> ours.addresses().get(ports.indexOf(port)).getPort())
                     .toList();
-            String token = "Authorization: Bearer " + editorToken(ours) + "\r\n";
-            compare("registration", processes, new HttpLoad(api, () -> HttpLoad.request("PUT",
-                    nextNamespace() + "/services/s" + sent % 4096 + "/instances/i" + sent, token,
-                    "{\"host\":\"127.0.0.1\",\"port\":8080,\"ttl\":\"PT10M\"}"))::run, gatewayPuts(etcd.ports()));
-            compare("publication", processes, new HttpLoad(api, () -> HttpLoad.request("PUT",
-                    nextNamespace() + "/configs/c" + sent, token,
-                    "{\"format\":\"yaml\",\"content\":\"greeting: hello\\nnumber: " + sent + "\"}"))::run,
-                    gatewayPuts(etcd.ports()));
+            String token = WriteRequests.editorToken(ours);
+            Rate puts = requests.gatewayPuts(etcd.ports())::run;
+            compare("registration", processes, requests.registrations(api, token)::run, puts);
+            compare("publication", processes, requests.publications(api, token)::run, puts);
         }
     }
 
-    private static String editorToken(RosterCluster cluster) {
-        try (RosterClient admin = RosterClient.builder().addresses(cluster.addresses())
-                .credentials(Credentials.token(cluster.token())).build()) {
-            return admin.security().issueToken(new TokenRequest("benchmark", Role.EDITOR, Duration.ofHours(6)))
-                    .secret();
-        }
-    }
-
-    private String nextNamespace() {
-        return "/api/v1/namespaces/n" + ++sent % NAMESPACES;
-    }
-
-    private Rate gatewayPuts(List<Integer> ports) {
-        return new HttpLoad(ports, () -> HttpLoad.request("POST", "/v3/kv/put", "",
-                "{\"key\":\"a2V5" + (1000 + ++sent % 9000) + "\",\"value\":\"" + VALUE + "\"}"))::run;
+    static List<ProcessHandle> processes(RosterCluster cluster) {
+        return cluster.members().stream().map(one -> ProcessHandle.of(one.pid()).orElseThrow()).toList();
     }
 
     private static Rate grpcPuts(Cluster cluster) {
@@ -168,7 +136,7 @@ public final class Writes {
     }
 
     /** Waits up to ten seconds until Roster is quiet: its compilers would take processor time from etcd's turn. */
-    private static void awaitCompilers(List<ProcessHandle> processes) throws InterruptedException {
+    static void awaitCompilers(List<ProcessHandle> processes) throws InterruptedException {
         for (int i = 0; i < 40; i++) {
             ProcessorUse use = ProcessorUse.of(processes);
             Thread.sleep(250);
