@@ -16,10 +16,10 @@ record Costs(Map<String, Use> uses, Map<String, String> failures, double liveMeg
         return uses.getOrDefault(operation, Use.NONE).millis();
     }
 
-    /** Returns whether an operation is cheap enough to run on the axes that should not affect it. */
+    /** Returns whether an operation also runs on the axes that should not affect it. */
     boolean isControl(Operation operation) {
-        return !operation.name().matches("(agent|idle).*")
-                && millis(operation.name()) <= 2 * millis(Operation.ITEM_PAGE);
+        return operation.axes().contains("*") || (operation.name().startsWith("API")
+                && millis(operation.name()) <= millis(Operation.ITEM_PAGE) / 4);
     }
 
     /**

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * What each operation in {@code operations.txt} costs the server in a usual company, and at ten times its size on each axis.
  * Each size gets a new server. The operations take turns, and the cheapest run of each counts. An axis runs the operations that
- * grow with it, and as controls all that cost at most twice an item's page. Failures go to standard error.
+ * grow with it, and as controls a few pages and the cheap calls. Failures go to standard error.
  *
  * <p>Arguments are {@code name=value}:
  *

@@ -114,7 +114,10 @@ final class Workday implements AutoCloseable {
         String[] words = step.split(" ", 2);
         switch (words[0]) {
             case "developer" -> request(developer, developerPages, words[1]);
-            case "agent" -> request(Objects.requireNonNull(agent), adminPages, words[1]);
+            case "agent" -> {
+                withAgent();
+                request(Objects.requireNonNull(agent), adminPages, words[1]);
+            }
             case "roster" ->
                 commandLine.run(List.of(expand(words[1] + " --url=" + address + " --token-file=$folder/token")
                         .split(" ", -1)));
