@@ -122,7 +122,7 @@ public final class ConfigSearch {
         List<ItemKey> items = view.itemKeys(namespace, from, item -> caller.may(Role.READER, item.place()),
                 MAX_ITEMS + 1);
         SearchQuery query = new SearchQuery(namespace, text, null);
-        Predicate<String> paths = text.contains("*") ? PathPattern.of(text)::matches : query::inName;
+        Predicate<String> paths = text.contains("*") ? PathPattern.of(text)::matches : query.inName();
         long read = 0;
         for (int i = 0; i < items.size(); i++) {
             if (i == MAX_ITEMS || read > MAX_CHARACTERS) {
@@ -177,7 +177,8 @@ public final class ConfigSearch {
     /** Finds the lines that contain the text, and those that set a property of that name. */
     @SuppressWarnings("MixedMutabilityReturnType")
     private static List<Hit> lines(Release release, SearchQuery query, List<DocumentProperty> properties) {
-        Set<Integer> setting = properties.stream().filter(one -> query.endsName(one.path())).map(DocumentProperty::line)
+        Predicate<String> named = query.endsName();
+        Set<Integer> setting = properties.stream().filter(one -> named.test(one.path())).map(DocumentProperty::line)
                 .collect(Collectors.toSet());
         if (setting.isEmpty() && !query.inText(release.content())) {
             return List.of();

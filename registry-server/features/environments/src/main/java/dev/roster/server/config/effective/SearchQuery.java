@@ -5,6 +5,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemDetails;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -66,32 +67,43 @@ public record SearchQuery(@Nullable NamespaceName namespace, @Nullable String te
     boolean inText(String candidate) {
         return text == null || candidate.toLowerCase(Locale.ROOT).contains(text)
                 || (candidate.contains("${")
-                        && PLACEHOLDER.matcher(candidate).results().anyMatch(one -> inName(one.group(1))));
+                        && PLACEHOLDER.matcher(candidate).results().map(one -> one.group(1)).anyMatch(inName()));
     }
 
-    /** Returns whether the name of a property contains the search text, in any spelling. */
-    boolean inName(String name) {
-        return text == null || name.toLowerCase(Locale.ROOT).contains(text)
-                || (NAME.matcher(text).matches() && relaxed(name).contains(relaxed(text)));
+    /** Returns a test of whether the name of a property contains the search text, in any spelling. */
+    Predicate<String> inName() {
+        String wanted = asName();
+        return name -> text == null || name.toLowerCase(Locale.ROOT).contains(text)
+                || (wanted != null && relaxed(name).contains(wanted));
     }
 
-    /** Returns whether the search text is the end of a property's name, in any spelling. */
-    boolean endsName(String name) {
-        return text != null && NAME.matcher(text).matches() && relaxed(name).endsWith(relaxed(text));
+    /** Returns a test of whether the search text is the end of a property's name, in any spelling. */
+    Predicate<String> endsName() {
+        String wanted = asName();
+        return name -> wanted != null && relaxed(name).endsWith(wanted);
+    }
+
+    private @Nullable String asName() {
+        return text != null && NAME.matcher(text).matches() ? relaxed(text) : null;
     }
 
     /** Returns a name without what Spring ignores when it binds it, and with a dot between its keys and indexes. */
     static String relaxed(String name) {
-        StringBuilder relaxed = new StringBuilder(name.length());
+        // Rewritten in place: a dot is written only after one was skipped.
+        char[] characters = name.toLowerCase(Locale.ROOT).toCharArray();
+        int length = 0;
         boolean separated = false;
-        for (char c : name.toLowerCase(Locale.ROOT).toCharArray()) {
+        for (char c : characters) {
             if (Character.isLetterOrDigit(c) || c == '*') {
-                relaxed.append(separated ? "." : "").append(c);
+                if (separated) {
+                    characters[length++] = '.';
+                }
+                characters[length++] = c;
                 separated = false;
             } else if (c == '.' || c == '[' || c == ']') {
-                separated = !relaxed.isEmpty();
+                separated = length > 0;
             }
         }
-        return relaxed.toString();
+        return new String(characters, 0, length);
     }
 }
