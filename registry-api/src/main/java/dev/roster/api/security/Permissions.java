@@ -1,6 +1,5 @@
 package dev.roster.api.security;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,9 +50,13 @@ public record Permissions(Identity identity, List<Permission> everywhere, List<P
 
         /** Returns what the prefixes alone say of a name. */
         public boolean byPrefix(String name) {
-            return prefixes.entrySet().stream().filter(entry -> name.startsWith(entry.getKey()))
-                    .max(Comparator.comparingInt(entry -> entry.getKey().length())).map(Map.Entry::getValue)
-                    .orElse(false);
+            for (int end = name.length(); end >= 0; end--) {
+                Boolean held = prefixes.get(name.substring(0, end));
+                if (held != null) {
+                    return held;
+                }
+            }
+            return false;
         }
     }
 

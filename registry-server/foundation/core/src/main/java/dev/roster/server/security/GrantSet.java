@@ -152,11 +152,12 @@ public final class GrantSet {
     Role on(@Nullable Kind kind, @Nullable String name) {
         Names names = kind == null ? null : kinds.get(kind);
         Role role = names == null ? whole : Names.higher(whole, names.on(name));
-        if (kind == Kind.ITEMS && name != null) {
-            for (Map.Entry<String, Role> owned : profiles.entrySet()) {
-                if (name.startsWith(owned.getKey())
-                        && ApplicationItems.belongs(name, owned.getKey(), isApplication)) {
-                    role = Names.higher(role, owned.getValue());
+        if (kind == Kind.ITEMS && name != null && !profiles.isEmpty()) {
+            for (int end = name.lastIndexOf('-'); end > 0; end = name.lastIndexOf('-', end - 1)) {
+                String application = name.substring(0, end);
+                Role owned = profiles.get(application);
+                if (owned != null && ApplicationItems.belongs(name, application, isApplication)) {
+                    role = Names.higher(role, owned);
                 }
             }
         }

@@ -13,6 +13,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.GrantedNames;
 import dev.roster.server.security.Role;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,9 @@ record PermissionReport(Caller caller, GrantedNames granted) {
         List<Permission> everywhere = all().filter(one -> isHeld(one, AccessScope.EVERYWHERE)).toList();
         Map<List<HeldPermission>, List<String>> namespaces = new LinkedHashMap<>();
         for (NamespaceName namespace : granted.namespaces()) {
+            Map<Kind, Set<String>> stems = new EnumMap<>(Kind.class);
             List<HeldPermission> held = all().filter(one -> !everywhere.contains(one))
-                    .flatMap(one -> held(one, namespace).stream()).toList();
+                    .flatMap(one -> held(one, namespace, stems).stream()).toList();
             if (!held.isEmpty()) {
                 namespaces.computeIfAbsent(held, _ -> new ArrayList<>()).add(namespace.value());
             }
@@ -48,13 +50,16 @@ record PermissionReport(Caller caller, GrantedNames granted) {
     }
 
     /** Leaves out each entry that says the same as a shorter prefix. */
-    private Optional<HeldPermission> held(Permission permission, NamespaceName namespace) {
+    private Optional<HeldPermission> held(Permission permission, NamespaceName namespace,
+            Map<Kind, Set<String>> stems) {
         Kind kind = WireGrants.kind(permission.kind());
         HeldPermission held = new HeldPermission(permission,
                 permission == Permission.UNDO_IN_EMERGENCY
                         || caller.withDeleted().maySomewhere(role(permission), namespace, kind),
                 new TreeMap<>(), new TreeMap<>());
-        for (String stem : kind == null ? Set.of("") : granted.stems(namespace, kind)) {
+        for (String stem : kind == null
+                ? Set.of("")
+                : stems.computeIfAbsent(kind, _ -> granted.stems(namespace, kind))) {
             boolean below = isHeld(permission, namespace, kind, stem, true);
             if (below != held.byPrefix(stem)) {
                 held.prefixes().put(stem, below);
