@@ -98,8 +98,10 @@ make_class_archive() {
   ls -t .. | sed '/[^0-9]/d' | sed 1,5d | while read -r roster_key; do rm -rf "../${roster_key:?}"; done
   set -- nice "$roster_java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$roster_classes"
   # Java 17 can crash while it archives lambdas of picocli's interfaces, which are compiled for Java 5.
+  # Java 24 and newer also link the archived classes; older ones ignore that option.
   "$@" -XX:DumpLoadedClassList=loaded.txt dev.roster.cli.Training >log 2>&1 &&
     sed '/^@lambda-proxy.*picocli/d' loaded.txt >classes.txt &&
-    "$@" -Xshare:dump -XX:SharedClassListFile=classes.txt -XX:SharedArchiveFile=classes.part >>log 2>&1 &&
+    "$@" -Xshare:dump -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+AOTClassLinking \
+      -XX:SharedClassListFile=classes.txt -XX:SharedArchiveFile=classes.part >>log 2>&1 &&
     mv classes.part classes.jsa
 }

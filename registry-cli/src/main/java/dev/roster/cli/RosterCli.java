@@ -1,5 +1,6 @@
 package dev.roster.cli;
 
+import dev.roster.api.config.ConfigItem;
 import dev.roster.cli.admin.AccessCommand;
 import dev.roster.cli.admin.AccountCommand;
 import dev.roster.cli.admin.AppCommand;
@@ -13,6 +14,7 @@ import dev.roster.cli.admin.TokenCommand;
 import dev.roster.cli.change.ActivityCommand;
 import dev.roster.cli.change.ChangeCommand;
 import dev.roster.cli.command.CommandRunner;
+import dev.roster.cli.command.Json;
 import dev.roster.cli.command.Terminal;
 import dev.roster.cli.config.ConfigCommand;
 import dev.roster.cli.connection.ContextCommand;
@@ -38,6 +40,7 @@ public final class RosterCli {
 
     public static void main(String[] args) {
         configureLibraries();
+        preload();
         int code = runner(Terminal.system()).run(args);
         // An exiting JVM waits 300 ms for threads in native code, and Java 17 cannot close an HttpClient.
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
@@ -54,6 +57,13 @@ public final class RosterCli {
         System.setProperty("slf4j.internal.verbosity", "WARN");
         System.setProperty("picocli.converters.excludes", "java.sql.*");
         System.setProperty("picocli.disable.closures", "true");
+    }
+
+    /** Initializes Jackson on another core, while picocli reads the arguments. Each takes about as long. */
+    static void preload() {
+        Thread thread = new Thread(() -> Json.MAPPER.readerFor(ConfigItem.class), "preload-json");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     public static CommandRunner runner(Terminal terminal) {
