@@ -34,7 +34,7 @@ record Submission(boolean post, String path, String button, String choice, Map<S
         List<Element> buttons = Stream.concat(form.select("button").stream().filter(one -> !one.hasAttr("form")),
                 form.root().select("button[form]").stream().filter(one -> one.attr("form").equals(form.id())))
                 .filter(button -> !button.is("[type=button], [disabled], [hidden]")).toList();
-        if (form.select("button").isEmpty() && !form.attr("method").equalsIgnoreCase("post")) {
+        if (form.select("button").isEmpty() && !form.select("input[type=search]").isEmpty()) {
             return List.of(pressing(form, new Element("button").text("Enter"), defaults, null));
         }
         List<Submission> all = new ArrayList<>();
