@@ -28,6 +28,8 @@ public final class GrantSet {
 
     /** The role on the profile items of each application that is owned, or on call. */
     private final Map<String, Role> profiles = new HashMap<>();
+    /** By application; the empty name stands for all. */
+    private final Map<String, Grant> onCall = new HashMap<>();
     private final Predicate<String> isApplication;
     private final Map<Kind, Names> kinds = new EnumMap<>(Kind.class);
     private final Map<Grant, KeyRange> onKeys = new LinkedHashMap<>();
@@ -92,6 +94,7 @@ public final class GrantSet {
                 kinds.computeIfAbsent(kind, _ -> new Names()).add(grant);
             }
             grant.keys().ifPresent(range -> onKeys.put(grant, range));
+            grant.onCallFor().ifPresent(application -> onCall.put(application, grant));
         }
         this.whole = onWhole;
         for (Grant grant : this.grants) {
@@ -119,8 +122,15 @@ public final class GrantSet {
 
     /** Returns the grant that puts the holder on call for an item. */
     Optional<Grant> onCall(String item) {
-        return grants.stream().filter(grant -> grant.onCallFor().filter(application -> application.isEmpty()
-                || ApplicationItems.belongs(item, application, isApplication)).isPresent()).findFirst();
+        Grant found = onCall.get("");
+        String stem = ApplicationItems.stem(item) + '-';
+        for (int end = stem.indexOf('-'); found == null && end >= 0; end = stem.indexOf('-', end + 1)) {
+            String application = stem.substring(0, end);
+            if (onCall.containsKey(application) && ApplicationItems.belongs(item, application, isApplication)) {
+                found = onCall.get(application);
+            }
+        }
+        return Optional.ofNullable(found);
     }
 
     /** Returns a grant that gives a role in a scope; empty if none does. */
