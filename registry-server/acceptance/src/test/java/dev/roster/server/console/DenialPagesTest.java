@@ -34,7 +34,7 @@ class DenialPagesTest extends ChangesTest {
     @Test
     void retiringAnApplicationThatIsNotHereIsNoError() {
         signInAsAdmin();
-        open("/applications/orders");
+        open("/applications/never-onboarded");
 
         browser.click("Retire…");
 

@@ -108,7 +108,8 @@ class ItemListPagesTest extends CatalogTest {
         assertThat(textOf(".lines")).isEqualTo("1 a: 1");
         assertThat(textsOf("main a")).contains("Edit").doesNotContain("Effective configuration");
         open("/effective?application=orders");
-        assertThat(browser.status()).isEqualTo(403);
-        assertThat(browser.page().select("#application").val()).isEqualTo("orders");
+        assertThat(browser.notice()).startsWith("orders also uses items that you may not read");
+        assertThat(textsOf(NAMES)).containsExactly("orders");
+        assertThat(textOf("main")).doesNotContain("hidden");
     }
 }

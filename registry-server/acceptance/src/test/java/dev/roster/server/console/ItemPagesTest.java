@@ -134,7 +134,7 @@ class ItemPagesTest extends CatalogTest {
         assertThat(browser.rows("#history"))
                 .extracting(row -> String.join("|", row.get(2), row.get(3), row.get(5), row.get(6)))
                 .containsExactly("3|Rolled back to version 1 Current|<i>too slow</i>|Undo What changed",
-                        "2|Published||Undo What changed Roll back…", "1|Published||Undo Roll back…");
+                        "2|Published||Undone by version 3 What changed Roll back…", "1|Published||Undo Roll back…");
     }
 
     @Test
