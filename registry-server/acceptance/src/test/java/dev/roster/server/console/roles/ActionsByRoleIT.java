@@ -152,7 +152,7 @@ class ActionsByRoleIT extends ServerTest {
             case "password" -> PASSWORD;
             case "datetime-local" -> LocalDate.now().plusDays(2) + "T12:00";
             default -> switch (name) {
-                case "reason", "emergency", "comment", "title", "description" -> "typed";
+                case "reason", "emergency", "comment", "title", "description", "with" -> "typed";
                 case "application" -> user.equals("narrow") ? "stock" : "orders";
                 case "q", "value" -> OPEN;
                 case "key" -> field.baseUri().contains("/keys") ? "a/typed" : "typed";

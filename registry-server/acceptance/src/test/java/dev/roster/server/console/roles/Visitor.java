@@ -26,7 +26,7 @@ final class Visitor {
 
     /** The parameters that select an object or an action. Each other one is tried once on each kind of page. */
     private static final Set<String> SELECTORS = Set.of("item", "app", "application", "service", "name", "key", "set",
-            "action", "holder", "id", "instance", "ask", "do", "value");
+            "action", "holder", "id", "instance", "ask", "do", "value", "with");
 
     /** Forms that follow a form, such as a preview and its confirmation. */
     private static final int MOST_STEPS = 3;
