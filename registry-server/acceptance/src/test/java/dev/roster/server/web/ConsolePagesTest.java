@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,7 +92,7 @@ class ConsolePagesTest extends ServerTest {
                 if (shown.statusCode() >= 500 || (isPage && shown.body().contains("??"))) {
                     failed.add(shown.statusCode() + " " + page + query);
                 } else if (isPage && shown.body().contains("<html")) {
-                    Stream.concat(flaws(shown.body()).stream(), Jargon.in(Jsoup.parse(shown.body(), page)).stream())
+                    Stream.concat(flaws(shown.body()).stream(), Jargon.in(withOwnData(shown.body(), page)).stream())
                             .forEach(flaw -> failed.add(flaw + " on " + page));
                 }
             }
@@ -110,6 +111,16 @@ class ConsolePagesTest extends ServerTest {
                 .contains("Promoted from a gray release");
         assertThat(open(get("/console/ns/" + NAMESPACE + "/access/who?role=READER&kind=ITEMS&things=ab")).body())
                 .contains("in all environments", "in the whole environment").doesNotContain("admin everywhere");
+    }
+
+    /** Pages about the whole server also list what other tests have made, whose names and texts may be anything. */
+    private static Document withOwnData(String html, String path) {
+        Document page = Jsoup.parse(html, path);
+        if (!path.contains("/ns/")) {
+            page.select("main :is(tbody tr, li, option)").stream().filter(row -> !row.text().contains(NAMESPACE))
+                    .forEach(Element::remove);
+        }
+        return page;
     }
 
     /** Tells a page of one service or item from a list: in the empty namespace those are all "not found". */
