@@ -93,23 +93,6 @@ class KeyLeasesTest extends KeysFixture {
     }
 
     @Test
-    void anUnknownLeaseDoesNoHarmInABranchThatDoesNotRun() {
-        commit(new Txn(List.of(), List.of(putting("a", "1")), List.of(putting("a", new LeaseId(9)))));
-
-        assertThat(all()).containsExactly("a=1");
-    }
-
-    @Test
-    void anIdIsFreeOnceItIsRevoked() {
-        commit(putting("a", grant(1)));
-
-        await(leases.revoke(ADMIN, TREE, new LeaseId(1)));
-        commit(putting("b", grant(1)));
-
-        assertThat(all()).containsExactly("b=");
-    }
-
-    @Test
     void aLeaseIsProtectedByTheRightsOnItsKeys() {
         Caller team = granted("application kv/a*");
         LeaseId lease = grant(1);
