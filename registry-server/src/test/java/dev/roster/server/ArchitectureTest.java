@@ -293,7 +293,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
                 .resideInAnyPackage(
                         platformAnd(in("notification"), in("capacity"), in("store"), in("argument"), in("security"),
                                 in("cluster"), in("registry"), in("registry.name"), in("registry.instance"),
-                                in("config.."), "javax.net.ssl..", "tools.jackson..",
+                                in("file"), in("config.."), "javax.net.ssl..", "tools.jackson..",
                                 in("rollout.."), "dev.roster.api.canary", "dev.roster.api.rollout",
                                 "dev.roster.api.secrets",
                                 "io.micrometer.core.."))

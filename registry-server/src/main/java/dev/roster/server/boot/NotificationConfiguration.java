@@ -8,6 +8,7 @@ import dev.roster.server.notification.NotificationMetrics;
 import dev.roster.server.notification.Notifier;
 import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.rollout.cause.Causes;
+import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.NotificationProperties;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -32,7 +33,7 @@ class NotificationConfiguration {
     Notifier notifier(NotificationProperties properties, Store store, SpaceCensus census, Stalls stalls, Causes causes,
             ClusterView cluster,
             Peers peers,
-            SslBundles bundles, InstantSource clock, SecureRandom random, MeterRegistry meters) {
+            DataDirectory data, SslBundles bundles, InstantSource clock, SecureRandom random, MeterRegistry meters) {
         NotificationMetrics metrics = NotificationMetrics.of(meters);
         if (properties.receivers().isEmpty()) {
             return null;
@@ -40,7 +41,8 @@ class NotificationConfiguration {
         String bundle = properties.sslBundle();
         Notifier.Settings settings = new Notifier.Settings(properties.checkedReceivers(), properties.consoleUrl(),
                 properties.unhealthyFor(), properties.healthyFor(), properties.timeout(),
-                bundle == null ? null : bundles.getBundle(bundle).createSslContext());
+                bundle == null ? null : bundles.getBundle(bundle).createSslContext(),
+                data.path().resolve("notifications.json"));
         return new Notifier(settings, store, census::warning, stalls, causes::all, cluster, peers, clock, random,
                 attempt -> Thread.ofVirtual().name("notification").start(attempt), metrics);
     }

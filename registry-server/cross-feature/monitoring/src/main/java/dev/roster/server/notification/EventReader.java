@@ -35,15 +35,28 @@ final class EventReader {
 
     private final Store store;
     private final Outages outages;
-    private final Instant started;
+    private Instant notBefore;
     private @Nullable Revision services;
     private Revision configuration = Revision.ZERO;
+    private Revision lastChange = Revision.ZERO;
 
-    /** @param started when this member started; older events in the history were already sent */
+    /** @param started when this member started; older events in the history are skipped, unless it {@link #resume}s */
     EventReader(Store store, Outages outages, Instant started) {
         this.store = store;
         this.outages = outages;
-        this.started = started;
+        this.notBefore = started;
+    }
+
+    /** Continues after the {@link #lastChange} from before a restart. */
+    void resume(Revision last) {
+        notBefore = Instant.EPOCH;
+        configuration = last;
+        lastChange = last;
+    }
+
+    /** Returns the last revision read that could cause an event, other than an outage. */
+    Revision lastChange() {
+        return lastChange;
     }
 
     /** Emits the events since the last call. */
@@ -79,6 +92,7 @@ final class EventReader {
         try {
             follow(RANGES, configuration, view, (revision, events) -> {
                 configuration = revision;
+                lastChange = revision;
                 Stream.concat(ConfigEvents.publications(revision.value(), events),
                         events.stream().flatMap(change -> ConfigEvents.decode(revision.value(), change)
                                 .or(() -> CanaryEvents.decode(view, revision.value(), change))
@@ -86,7 +100,7 @@ final class EventReader {
                                 .or(() -> RolloutEvents.failedStart(revision.value(), change))
                                 .or(() -> RolloutEvents.progress(revision.value(), change))
                                 .or(() -> SecretEvents.decode(revision.value(), change)).stream()))
-                        .filter(event -> !event.at().isBefore(started) && event.at().isAfter(stale)).forEach(sink);
+                        .filter(event -> !event.at().isBefore(notBefore) && event.at().isAfter(stale)).forEach(sink);
                 return true;
             });
             configuration = view.revision();

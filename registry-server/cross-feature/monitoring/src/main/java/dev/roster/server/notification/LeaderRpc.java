@@ -32,7 +32,7 @@ final class LeaderRpc {
     /** Drops events that the leader has settled from the outboxes. Asynchronous; without a response all are kept. */
     void compare(String leader) {
         for (Outbox outbox : outboxes) {
-            List<String> ids = outbox.oldest(MAX_OF_A_QUESTION);
+            List<String> ids = outbox.waiting().stream().limit(MAX_OF_A_QUESTION).map(Outbox.Waiting::id).toList();
             if (!ids.isEmpty() && asking.add(outbox)) {
                 byte[] question = new ValueWriter(VERSION).text(outbox.receiver().name()).texts(ids).toBytes();
                 var _ = peers.ask(leader, FATES, question).thenAccept(answer -> {

@@ -6,12 +6,15 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.environment.Environment;
+import dev.roster.server.notification.BacklogFile.Backlog;
 import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.rollout.cause.Diagnosis;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -29,8 +32,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends webhook notifications. Call {@link #round}, which never blocks, from one thread a few times a second; the rest
- * is thread-safe.
+ * Sends webhook notifications. Call {@link #round}, which never waits for the network, from one thread a few times a
+ * second; the rest is thread-safe.
  */
 public final class Notifier implements AutoCloseable {
 
@@ -43,9 +46,10 @@ public final class Notifier implements AutoCloseable {
      * @param healthyFor how long it must be healthy again before that is reported
      * @param timeout the response timeout
      * @param tls the trust settings, null for the JDK's
+     * @param backlog the file for unsent notifications
      */
     public record Settings(List<Receiver> receivers, @Nullable String console, Duration unhealthyFor,
-            Duration healthyFor, Duration timeout, @Nullable SSLContext tls) {}
+            Duration healthyFor, Duration timeout, @Nullable SSLContext tls, Path backlog) {}
 
     /**
      * The state of the receivers.
@@ -65,7 +69,9 @@ public final class Notifier implements AutoCloseable {
     private final @Nullable String console;
     private final InstantSource clock;
     private final HttpSender sender;
+    private final Outages outages;
     private final EventReader events;
+    private final BacklogFile file;
     private final SpaceEvents space;
     private final RolloutEvents rollouts;
     private final IncidentEvents incidents;
@@ -93,11 +99,20 @@ public final class Notifier implements AutoCloseable {
         this.rollouts = new RolloutEvents(stalls);
         this.incidents = new IncidentEvents(diagnoses);
         this.store = store;
-        this.events = new EventReader(store, new Outages(settings.unhealthyFor(), settings.healthyFor()),
-                clock.instant());
+        this.outages = new Outages(settings.unhealthyFor(), settings.healthyFor());
+        this.events = new EventReader(store, outages, clock.instant());
         this.outboxes = settings.receivers().stream().map(one -> new Outbox(one, http, clock, random, metrics))
                 .toList();
+        this.file = new BacklogFile(settings.backlog());
+        file.load().ifPresent(this::resume);
         this.questions = new LeaderRpc(peers, outboxes);
+    }
+
+    private void resume(Backlog backlog) {
+        events.resume(new Revision(backlog.revision()));
+        backlog.outages().forEach(outages::resume);
+        outboxes.forEach(
+                outbox -> backlog.waiting().getOrDefault(outbox.receiver().name(), List.of()).forEach(outbox::add));
     }
 
     /** Reads new events; the leader sends those that are due, and followers ask it about theirs. */
@@ -125,6 +140,13 @@ public final class Notifier implements AutoCloseable {
         if (state.leader() != null && !state.isLedByMember()) {
             questions.compare(state.leader());
         }
+        save();
+    }
+
+    private void save() {
+        file.save(new Backlog(BacklogFile.FORMAT, events.lastChange().value(),
+                outboxes.stream().collect(Collectors.toMap(outbox -> outbox.receiver().name(), Outbox::waiting)),
+                outages.open()));
     }
 
     /** Returns the state of the receivers to an admin. May block on the leader. */

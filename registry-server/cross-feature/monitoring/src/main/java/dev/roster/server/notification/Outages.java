@@ -62,6 +62,10 @@ final class Outages {
         private int told;
     }
 
+    /** The stored form of a {@link Trouble} whose end has not been reported. */
+    record OpenOutage(String namespace, String service, boolean reported, String cause, long revision, Instant began,
+            int reports) {}
+
     private final Duration unhealthyFor;
     private final Duration healthyFor;
     private final Map<ServiceKey, Count> counts = new HashMap<>();
@@ -70,6 +74,32 @@ final class Outages {
     Outages(Duration unhealthyFor, Duration healthyFor) {
         this.unhealthyFor = unhealthyFor;
         this.healthyFor = healthyFor;
+    }
+
+    /** Returns the outages that are still to be reported, or whose recovery is. */
+    List<OpenOutage> open() {
+        List<OpenOutage> open = new ArrayList<>();
+        troubles.forEach((service, trouble) -> {
+            if (trouble.unhealthy || trouble.toldUnhealthy) {
+                open.add(new OpenOutage(service.namespace().value(), service.name().value(), trouble.toldUnhealthy,
+                        trouble.cause, trouble.revision, trouble.toldUnhealthy ? trouble.began : trouble.since,
+                        trouble.told));
+            }
+        });
+        return open;
+    }
+
+    /** Takes over an outage from before a restart. The next {@link #survey} finds whether it has ended. */
+    void resume(OpenOutage outage) {
+        Trouble trouble = new Trouble();
+        trouble.unhealthy = true;
+        trouble.toldUnhealthy = outage.reported();
+        trouble.cause = outage.cause();
+        trouble.revision = outage.revision();
+        trouble.since = outage.began();
+        trouble.began = outage.began();
+        trouble.told = outage.reports();
+        troubles.put(ServiceKey.of(outage.namespace(), outage.service()), trouble);
     }
 
     /** Recounts all services, when their changes are unknown. */

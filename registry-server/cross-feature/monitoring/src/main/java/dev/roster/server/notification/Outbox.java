@@ -42,7 +42,8 @@ final class Outbox {
         UNKNOWN, WAITING, SETTLED
     }
 
-    private record Waiting(Event event, Instant since) {}
+    /** An event with its id, and when this member noticed it. */
+    record Waiting(String id, Event event, Instant since) {}
 
     /** A message with its events, which stay together until it is delivered or dropped. */
     private record Batch(Message message, Set<String> ids, Instant since) {}
@@ -81,9 +82,13 @@ final class Outbox {
     }
 
     /** Adds an event, if the receiver wants it and it is new. */
-    synchronized void add(String id, Event event) {
-        if (receiver.wants(event) && fate(id) == Fate.UNKNOWN) {
-            waiting.put(id, new Waiting(event, clock.instant()));
+    void add(String id, Event event) {
+        add(new Waiting(id, event, clock.instant()));
+    }
+
+    synchronized void add(Waiting added) {
+        if (receiver.wants(added.event()) && fate(added.id()) == Fate.UNKNOWN) {
+            waiting.put(added.id(), added);
             if (waiting.size() > MAX_WAITING) {
                 Batch begun = batch;
                 waiting.keySet().stream().filter(one -> begun == null || !begun.ids().contains(one)).findFirst()
@@ -191,9 +196,9 @@ final class Outbox {
         return settled.contains(id) ? Fate.SETTLED : Fate.UNKNOWN;
     }
 
-    /** Returns the ids of the events that have waited longest. */
-    synchronized List<String> oldest(int limit) {
-        return waiting.keySet().stream().limit(limit).toList();
+    /** Returns the events that wait, the oldest first. */
+    synchronized List<Waiting> waiting() {
+        return List.copyOf(waiting.values());
     }
 
     /**

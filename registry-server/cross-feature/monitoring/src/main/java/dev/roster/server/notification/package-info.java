@@ -1,11 +1,8 @@
 /**
  * Webhook notifications about events that need an operator. {@link dev.roster.server.notification.Notifier} reads
- * events from the local replica into an outbox per receiver. Every member does that; only the leader sends. Nothing is
- * stored.
- *
- * <p>A restarted leader knows of an earlier outage only if an instance is still down; otherwise the recovery is not
- * sent. After a full restart, continuing outages are sent again, possibly with new ids. Logs omit a receiver's URL and
- * response text, which may contain its token.
+ * events from the local replica into an outbox per receiver. Every member does that; only the leader sends. Each
+ * keeps what is unsent in a {@link dev.roster.server.notification.BacklogFile} of its own. Logs omit a receiver's URL
+ * and response text, which may contain its token.
  *
  * <h2>Design</h2>
  *
@@ -31,15 +28,14 @@
  *
  * <p>Rejected alternatives:
  * <ul>
- * <li>A queue in the store. It would survive the restart of all members. But it is a new stored form, which prevents a
- *     downgrade, and it adds writes at the moment of a mass failure.
+ * <li>A queue in the store. It adds replicated writes at the moment of a mass failure, and cannot take the event that
+ *     the store is full.
  * <li>Only the leader notices. What its predecessor had not delivered would be lost, as would the time that an outage
  *     has lasted.
  * <li>Calls from the features. An instance also goes when its lease ends, and no feature is called then.
  * </ul>
  *
- * <p>A change of leader can repeat a message. What waits is lost when every member that has seen it restarts. All
- * members need the same receivers.
+ * <p>A change of leader or a restart can repeat a message. All members need the same receivers.
  */
 @NullMarked
 package dev.roster.server.notification;

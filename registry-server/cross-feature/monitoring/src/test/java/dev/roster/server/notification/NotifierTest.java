@@ -62,6 +62,9 @@ import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueWriter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +76,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Real features on one store, which stands for the replicas of two members. Messages go by HTTP, on the thread of the round. */
@@ -93,6 +97,8 @@ class NotifierTest {
     private final LocalPeers peers = new LocalPeers();
     private final Map<String, Notifier> members = new TreeMap<>();
     private String leader = "a";
+    @TempDir
+    Path folder;
     private Optional<SpaceReport> space = Optional.empty();
 
     @BeforeEach
@@ -358,6 +364,67 @@ class NotifierTest {
     }
 
     @Test
+    void aRestartOfAllMembersLosesAndRepeatsNothing() {
+        askForReview("delivered");
+        pass(2);
+        inbox.status = 503;
+        askForReview("not delivered");
+        pass(60);
+        JsonNode tried = inbox.of("json").getLast();
+        inbox.status = 200;
+        inbox.posts.clear();
+
+        restartAll(() -> askForReview("not noticed"));
+        pass(60);
+        restartAll(() -> {});
+        pass(60);
+
+        assertThat(inbox.of("json")).extracting(one -> one.path("data").path("title").asString())
+                .containsExactly("not delivered", "not noticed");
+        assertThat(inbox.of("json").getFirst()).isEqualTo(tried);
+    }
+
+    @Test
+    void anOutageIsReportedOnceAndSoIsItsEndWhateverRestarts() {
+        register("1", InstanceStatus.UP);
+        pass(1);
+        catalog.deregister(ADMIN, instance("1"));
+        pass(5);
+        restartAll(() -> {});
+        pass(60);
+        register("1", InstanceStatus.DOWN);
+        restartAll(() -> {});
+        pass(60);
+        restartAll(() -> register("1", InstanceStatus.UP));
+        pass(60);
+        restartAll(() -> {});
+        pass(60);
+
+        assertThat(types()).containsExactly("service.unhealthy", "service.recovered");
+        assertThat(inbox.of("json")).extracting(one -> one.path("data").path("unhealthySince").asString())
+                .containsOnly("2026-01-31T12:00:02Z");
+    }
+
+    @Test
+    void opensABacklogOfFormat1AndStartsDespiteADamagedOne() throws IOException {
+        register("1", InstanceStatus.UP);
+        Files.writeString(folder.resolve("a"), """
+                {"format": 1, "revision": 0,
+                 "waiting": {"json": [{"id": "%s", "since": "2026-01-31T11:59:00Z", "event": {
+                   "type": "STORE_FULL", "namespace": {"value": "default"}, "subject": "store", "revision": 7,
+                   "at": "2026-01-31T11:59:00Z", "text": "The store is full.", "page": "/cluster", "facts": {"bytes": 9}}}]},
+                 "outages": [{"namespace": "default", "service": "orders", "reported": true, "cause": "gone",
+                   "revision": 5, "began": "2026-01-31T11:50:00Z", "reports": 1}]}""".formatted(Event.hash("full")));
+        Files.writeString(folder.resolve("b"), "{\"format\": 1, \"revi");
+
+        restartAll(() -> {});
+        pass(60);
+
+        assertThat(types()).containsExactly("store.full", "service.recovered");
+        assertThat(inbox.of("json").getFirst().toString()).contains("The store is full.", "\"bytes\":9");
+    }
+
+    @Test
     void aNewLeaderSendsWhatTheOldOneCouldNotUnderTheSameIdAndNothingElse() {
         askForReview("delivered");
         pass(2);
@@ -381,7 +448,7 @@ class NotifierTest {
     }
 
     @Test
-    void aMemberThatStartsTellsOfOutagesThatLastButNotOfOldRequests() {
+    void aMemberWithoutABacklogTellsOfOutagesThatLastButNotOfOldRequests() throws IOException {
         askForReview("old");
         register("1", InstanceStatus.DOWN);
         pass(40);
@@ -389,6 +456,7 @@ class NotifierTest {
         inbox.posts.clear();
 
         members.remove("a").close();
+        Files.delete(folder.resolve("a"));
         start("a");
         pass(40);
 
@@ -410,10 +478,17 @@ class NotifierTest {
         Notifier.Settings settings = new Notifier.Settings(
                 List.of(inbox.receiver("json", Format.JSON), inbox.receiver("chat", Format.SLACK)),
                 "https://roster.example.org/console", Duration.ofSeconds(30), Duration.ofSeconds(30),
-                Duration.ofSeconds(30), null);
+                Duration.ofSeconds(30), null, folder.resolve(member));
         members.put(member, new Notifier(settings, local.store, () -> space, stalls, List::of,
                 () -> new ClusterState("c", member, leader, 1, local.revision(), List.of(), 1, true), peers.of(member),
                 local.clock, new Random(1), Runnable::run, NotificationMetrics.of(meters)));
+    }
+
+    private void restartAll(Runnable meanwhile) {
+        members.values().forEach(Notifier::close);
+        meanwhile.run();
+        local.clock.advance(Duration.ofSeconds(20));
+        start();
     }
 
     private Notifier member(String name) {

@@ -129,15 +129,15 @@ class OutboxTest {
     @Test
     void letsGoOfWhatTheLeaderNeverComesToKnow() {
         add(2);
-        List<String> ids = outbox.oldest(2);
+        List<String> ids = outbox.waiting().stream().map(Outbox.Waiting::id).toList();
         outbox.learn(ids.getFirst(), Outbox.Fate.UNKNOWN);
-        assertThat(outbox.oldest(2)).isEqualTo(ids);
+        assertThat(outbox.waiting()).map(Outbox.Waiting::id).isEqualTo(ids);
 
         clock.advance(Outbox.LEADER_LAG.plusSeconds(1));
         outbox.learn(ids.getFirst(), Outbox.Fate.UNKNOWN);
         outbox.learn(ids.getLast(), Outbox.Fate.WAITING);
 
-        assertThat(outbox.oldest(2)).containsExactly(ids.getLast());
+        assertThat(outbox.waiting()).map(Outbox.Waiting::id).containsExactly(ids.getLast());
         assertThat(metrics.dropped().count()).isZero();
     }
 
