@@ -46,6 +46,24 @@
         </dependency>
     </dependencies>
 
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>net.revelc.code.formatter</groupId>
+                <artifactId>formatter-maven-plugin</artifactId>
+                <configuration>
+                    <!-- Its scanner skips folders named "changeset", which it takes for those of the version control system BitKeeper. -->
+                    <directories>
+                        <directory>${project.build.sourceDirectory}</directory>
+                        <directory>${project.build.sourceDirectory}/dev/roster/server/config/changeset</directory>
+                        <directory>${project.build.testSourceDirectory}</directory>
+                        <directory>${project.build.testSourceDirectory}/dev/roster/server/config/changeset</directory>
+                    </directories>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
+
     <profiles>
         <profile>
             <id>test-fixtures</id>

@@ -36,21 +36,23 @@ public sealed class ChangeSetException extends ReportedException {
     static ChangeSetException notApproved(ChangeSetKey key, long approvals, int needed) {
         return new ChangeSetException(ProblemKind.REVIEW_REQUIRED,
                 "Change set " + key + " has " + approvals + " of " + needed
-                + " approvals by users other than its authors");
+                        + " approvals by users other than its authors");
     }
 
     /** A change set's writers may not approve it, unless the namespace allows self-approval. */
     static ChangeSetException ownApproval(ChangeSetKey key, String reviewer, String author) {
         return new ChangeSetException(ProblemKind.REVIEW_REQUIRED,
                 "Change set " + key + " must be approved by users other than its authors"
-                + (reviewer.equals(author) ? "" : ", and " + reviewer + " counts as the same person as " + author));
+                        + (reviewer.equals(author)
+                                ? ""
+                                : ", and " + reviewer + " counts as the same person as " + author));
     }
 
     /** The namespace has reached its limit of open change sets. */
     static ChangeSetException tooMany(ChangeSetKey key) {
         return new ChangeSetException(ProblemKind.CONFLICT,
                 "Namespace " + key.namespace() + " has " + ChangeSets.MAX_OPEN
-                + " open change sets: publish or abandon some first");
+                        + " open change sets: publish or abandon some first");
     }
 
     /** The change set was modified since the caller read it. */

@@ -31,7 +31,8 @@ record ScheduledDeletions(Store store, ChangeSetKey key) {
         caller.requireSomewhere(Role.EDITOR, key.namespace(), AccessScope.Kind.ITEMS);
         ChangeSet before = ChangeSetUpdate.read(Outcome.await(store.linearizableView()), key);
         ChangeSetUpdate.requireAll(caller, Role.EDITOR, before);
-        List<Deletion> deletions = before.drafts().stream().filter(draft -> draft.action() == ChangeSet.DraftEntry.Action.DELETE)
+        List<Deletion> deletions = before.drafts().stream()
+                .filter(draft -> draft.action() == ChangeSet.DraftEntry.Action.DELETE)
                 .map(draft -> releases.deletion(new ItemKey(key.namespace(), draft.item()))).toList();
         Deletions.require(deletions);
         ChangeSet scheduled = scheduling.get();
@@ -56,7 +57,8 @@ record ScheduledDeletions(Store store, ChangeSetKey key) {
         return ChangeSetKeys.history(key).read(store.view()).stream()
                 .filter(one -> one.kind() == Decision.Kind.COMMENTED && one.by().equals(Decision.AUTOMATIC))
                 .flatMap(one -> Stream.ofNullable(one.comment())).filter(text -> text.contains(CONFIRMED))
-                .flatMap(text -> Stream.of(text.substring(text.lastIndexOf(CONFIRMED) + CONFIRMED.length()).split(", ")))
+                .flatMap(
+                        text -> Stream.of(text.substring(text.lastIndexOf(CONFIRMED) + CONFIRMED.length()).split(", ")))
                 .toList();
     }
 }

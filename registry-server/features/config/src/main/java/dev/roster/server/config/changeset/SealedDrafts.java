@@ -27,7 +27,8 @@ public final class SealedDrafts implements SealedRecords {
             return secret != null
                     ? Optional.of(sealed(secret.name().place(), DocumentFormat.TEXT, stored))
                     : set.find(key.item()).map(DraftEntry::format).map(
-                            format -> sealed(new SecretPlace(key.set().namespace(), key.item().value()), format, stored));
+                            format -> sealed(new SecretPlace(key.set().namespace(), key.item().value()), format,
+                                    stored));
         });
     }
 

@@ -21,9 +21,11 @@ class ApprovalsTest {
     void readsEarlierAuthorsInFormat1() {
         try (LocalStore local = new LocalStore()) {
             Caller editor = Callers.of(Role.EDITOR);
-            ChangeSet set = new ChangeSets(local.store, local.clock).create(editor, NamespaceName.DEFAULT, new ChangeSet.About("A", null));
-            Outcome.await(local.store.commit(Txn.of(new Operation.PutKey(Key.of("config/changeset-authors/default/0000000000000001"),
-                    Value.of(HexFormat.of().parseHex("010103626f62"))))));
+            ChangeSet set = new ChangeSets(local.store, local.clock).create(editor, NamespaceName.DEFAULT,
+                    new ChangeSet.About("A", null));
+            Outcome.await(local.store
+                    .commit(Txn.of(new Operation.PutKey(Key.of("config/changeset-authors/default/0000000000000001"),
+                            Value.of(HexFormat.of().parseHex("010103626f62"))))));
 
             assertThat(Approvals.authors(local.store.view(), set)).containsExactlyInAnyOrder("bob", editor.name());
         }

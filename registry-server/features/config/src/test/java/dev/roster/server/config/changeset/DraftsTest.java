@@ -32,7 +32,8 @@ class DraftsTest {
         try (LocalStore local = new LocalStore()) {
             ItemChange publish = new ItemChange.Publish(new ItemKey(NamespaceName.DEFAULT, new ItemName("orders")),
                     new Publication(DocumentFormat.YAML, "a: 1", null), new Expectation.Absent());
-            ChangeSet set = new ChangeSets(local.store, InstantSource.fixed(SAVED)).create(Callers.of(Role.EDITOR), NamespaceName.DEFAULT,
+            ChangeSet set = new ChangeSets(local.store, InstantSource.fixed(SAVED)).create(Callers.of(Role.EDITOR),
+                    NamespaceName.DEFAULT,
                     new ChangeSet.About("A", null), List.of(publish));
 
             assertThat(withMark(local, set, "01d00f")).isInstanceOf(ItemChange.Repair.class);
@@ -41,8 +42,9 @@ class DraftsTest {
     }
 
     private static ItemChange withMark(LocalStore local, ChangeSet set, String hex) {
-        Outcome.await(local.store.commit(Txn.of(new Operation.PutKey(Key.of("config/changeset-repair/default/0000000000000001/orders"),
-                Value.of(HexFormat.of().parseHex(hex))))));
+        Outcome.await(local.store
+                .commit(Txn.of(new Operation.PutKey(Key.of("config/changeset-repair/default/0000000000000001/orders"),
+                        Value.of(HexFormat.of().parseHex(hex))))));
         return Drafts.change(local.store.view(), set, set.drafts().getFirst());
     }
 }

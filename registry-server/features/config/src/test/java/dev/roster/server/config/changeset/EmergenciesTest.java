@@ -68,7 +68,8 @@ class EmergenciesTest {
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters,
             SecretVault.closed(local.store, local.clock), Upstream.NONE,
             new LargeChanges(new LargeTxn(local.store, () -> 7, LargeChanges.PARTS),
-                    _ -> new PutKey(Key.of("audit"), Value.EMPTY)), null, null);
+                    _ -> new PutKey(Key.of("audit"), Value.EMPTY)),
+            null, null);
     private final NamespaceRules rules = new NamespaceRules(local.store);
     private final Emergencies emergencies = new Emergencies(local.store, local.clock);
     private final ChangeSets sets = new ChangeSets(local.store, local.clock);
