@@ -117,14 +117,14 @@ class SingleSignOnIT {
     void finishesTwoSignInsThatBeganTogether() throws Exception {
         providers.addOidcUser("tom", EDITORS);
         HttpResponse<String> firstTab = Providers.beginSignIn(visitor, "/console/account");
-        HttpResponse<String> secondTab = Providers.beginSignIn(visitor, "/console/ns/default/changes");
+        HttpResponse<String> secondTab = Providers.beginSignIn(visitor, "/console/ns/shop/changes");
 
         List<HttpResponse<String>> pages = List.of(Providers.finishSignIn(visitor, firstTab, "tom"),
                 Providers.finishSignIn(visitor, secondTab, "tom"));
 
         assertThat(pages).as(() -> pages.stream().map(page -> page.uri() + Visitor.text(page)).toList().toString())
                 .extracting(page -> page.statusCode() + " " + page.uri().getPath())
-                .containsExactly("200 /console/account", "200 /console/ns/default/changes");
+                .containsExactly("200 /console/account", "200 /console/ns/shop/changes");
     }
 
     /** By default slapd returns 500 entries, the oldest first. */

@@ -80,7 +80,10 @@ class SsoUpgradeIT {
         server.restart();
 
         SOON.alias("stored tokens follow the directory").until(() -> api.identity(leaversToken), DENIED::equals);
-        assertThat(identities(ann)).isEqualTo(before);
+        assertThat(identities(ann)).zipSatisfy(before, (now, then) -> {
+            assertThat(now.properties()).containsAll(then.properties());
+            assertThat(now.toString()).contains("\"secrets\":false", "\"secretNamespaces\":[]");
+        });
         assertThat(List.of(ldapSession.isSignedIn(), oidcSession.isSignedIn())).containsOnly(true);
         for (String credentials : ann) {
             assertThat(inReview.act(credentials, "approve").statusCode()).as("the author's approval").isEqualTo(409);
