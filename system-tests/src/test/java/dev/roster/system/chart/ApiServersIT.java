@@ -107,9 +107,10 @@ class ApiServersIT {
 
     private static void assertTaken(ControlPlane kubernetes, ValueSet values, Manifest manifest) {
         HttpResponse<String> answer = tryOut(kubernetes, manifest);
-        // Service accounts are there by now; that is found after they have been validated.
-        assertThat(answer.statusCode()).as("%s: %s", values, answer.body())
-                .isEqualTo(manifest.kind().equals("ServiceAccount") ? 409 : 201);
+        // The service accounts of pods are there by now; that is found after they have been validated.
+        boolean exists = manifest.kind().equals("ServiceAccount") && kubernetes
+                .call("GET", "/api/v1/namespaces/infra/serviceaccounts/" + manifest.name(), "").statusCode() == 200;
+        assertThat(answer.statusCode()).as("%s: %s", values, answer.body()).isEqualTo(exists ? 409 : 201);
         assertThat(answer.headers().allValues("Warning")).as("%s: %s %s", values, manifest.kind(), manifest.name())
                 .isEmpty();
     }
