@@ -64,7 +64,9 @@ class MistakesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"spring.datasource.password=x", "DB_PASSWORD=1234", "a.clientSecret=x", "api-key=x",
-            "api-keys[1]=x", "aws.secret-access-key=/Ab3+", "acl-token=x", "user.password={noop}x"})
+            "api-keys[1]=x", "aws.secret-access-key=/Ab3+", "acl-token=x", "user.password={noop}x", "encrypt.key=x",
+            "azure=AccountName=a;AccountKey=Ab3+==", "bus=Endpoint=sb://a/;SharedAccessKeyName=n;SharedAccessKey=Ab3=",
+            "otlp.headers.Authorization=Basic YTpi"})
     void recognizesAPlainPassword(String line) {
         assertThat(PlainPasswords.find(DocumentFormat.PROPERTIES, line)).hasSize(1);
     }
@@ -74,7 +76,8 @@ class MistakesTest {
             "password=ENC(abc)", "password={bcrypt}$2a$10$a", "password={cipher}00", "password={secret}x",
             "password={not-secret}x", "password={vault}a/b#c", "show-password=false", "password.min-length=8",
             "password-file=x", "paths.reset-password=/reset", "private-key=classpath:a.pem", "max-token=4096",
-            "token-uri=x", "cache.key=x", "logging.level.shop.token=debug"})
+            "token-uri=x", "cache.key=x", "logging.level.shop.token=debug", "authorization=required",
+            "headers.authorization=Bearer ${token}", "azure=AccountName=a;AccountKey=${key}"})
     void passesOtherValues(String line) {
         assertThat(PlainPasswords.find(DocumentFormat.PROPERTIES, line)).isEmpty();
     }

@@ -13,14 +13,15 @@ import java.util.regex.Pattern;
 /** Recognizes unencrypted passwords and keys by the names of their properties, or inside a URL or connection string. XML and plain text have none. */
 public final class PlainPasswords {
     /** Every {@link #NAME} and {@link #EMBEDDED} password has one of these, so other documents need not be parsed. */
-    private static final List<String> WORDS = List.of("pass", "pwd", "secret", "key", "token", "@", "bearer");
+    private static final List<String> WORDS = List.of("pass", "pwd", "secret", "key", "token", "@", "bearer",
+            "authorization");
     private static final Pattern NAME = Pattern.compile("(?:^pass|pass(?:words?|wd|phrase)|pwd|secret|token"
             + "|(?:api|secret|private|secretaccess|signing|encryption|account)keys?)$");
     /** After a URL's user, as a bearer token, or as a parameter of a JDBC URL, a connection string or a JAAS configuration. */
     private static final Pattern EMBEDDED = Pattern
             .compile(
                     "(?i)://[^\\s/:@]*+:(?![$#]?\\{)[^\\s/@]++@|^jdbc:oracle:\\w++:\\w++/(?![$#]?\\{)[^\\s@]++@|^Bearer [\\w.~+/=-]{16,}$"
-                            + "|[?&;\\s](?:password|pwd)=[\"']?+(?![$#]?\\{)[^\\s&;\"']");
+                            + "|[?&;\\s](?:password|pwd|accountkey|sharedaccesskey)=[\"']?+(?![$#]?\\{)[^\\s&;\"']");
 
     private static final Pattern INDEXES = Pattern.compile("(?:\\.\\d{1,9}){1,9}$");
     /** A placeholder or expression, or a value that another tool has encrypted or hashed. */
@@ -29,6 +30,8 @@ public final class PlainPasswords {
     /** What properties such as {@code show-password}, {@code paths.reset-password} and {@code private-key} often have. */
     private static final Pattern SETTING = Pattern
             .compile("(?i:true|false|null|none)|\\[]|\\{}|(?:classpath|file):.*|https?://[^@]*|\\.?/[a-z0-9/._*{}-]*");
+    /** The value of the HTTP header {@code Authorization}. */
+    private static final Pattern CREDENTIALS = Pattern.compile("[\\w-]+ \\S+");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,7}");
 
     private static final ParseCache.Reader<List<DocumentText>> FOUND = new ParseCache.Reader<>(PlainPasswords::search,
@@ -52,7 +55,9 @@ public final class PlainPasswords {
             return true;
         }
         String name = SpringName.of(path).path();
-        return NAME.matcher(lastPart(name)).find() && isLiteral(value) && !SETTING.matcher(value).matches()
+        boolean named = NAME.matcher(lastPart(name)).find() || name.equals("encrypt.key")
+                || (lastPart(name).equals("authorization") && CREDENTIALS.matcher(value).matches());
+        return named && isLiteral(value) && !SETTING.matcher(value).matches()
                 && !name.startsWith("logging.level.") && !(name.endsWith("token") && NUMBER.matcher(value).matches());
     }
 
