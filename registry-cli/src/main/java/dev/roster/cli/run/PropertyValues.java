@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * Resolves placeholders among the properties. It never looks at the environment, from which an editor could otherwise
@@ -18,16 +19,22 @@ final class PropertyValues {
     private static final int MAX_PLACEHOLDERS = 200;
     /** Linux accepts no longer variable. */
     private static final int MAX_LENGTH = 128 * 1024;
+    /** A URL or connection string is encrypted as a whole for the password in it, which must not change its meaning. */
+    private static final Pattern ADDRESS = Pattern.compile("(?i)://|^jdbc:|[?&;\\s](?:password|pwd|\\w+key)=");
 
     private final Map<String, String> values = new HashMap<>();
     private int placeholders;
 
-    /** @param masked the same with masked secrets, in which nothing is a placeholder */
+    /** @param masked the same with masked secrets, which have no placeholders unless they are an {@link #ADDRESS} */
     PropertyValues(List<EffectiveProperty> properties, List<EffectiveProperty> masked) {
         properties.forEach(one -> values.put(one.name(), one.chosen().value()));
         masked.stream().filter(one -> one.chosen().value().contains(TextDiff.MASK))
-                .forEach(one -> values.computeIfPresent(one.name(), (name, secret) -> secret.replace("${", "\\${")));
+                .forEach(one -> values.computeIfPresent(one.name(), (name, secret) -> escape(secret)));
         properties.forEach(one -> values.putIfAbsent(relaxed(one.name()), values.get(one.name())));
+    }
+
+    private static String escape(String secret) {
+        return secret.lines().count() == 1 && ADDRESS.matcher(secret).find() ? secret : secret.replace("${", "\\${");
     }
 
     private static String relaxed(String name) {
