@@ -49,7 +49,8 @@ class PreviewEnvironmentsIT {
 
     @Test
     void expiredPreviewsLeaveNothing() throws Exception {
-        try (RosterProcess process = RosterProcess.builder().jvmOptions("-Xmx1g")
+        // The parse cache has soft values, which a full collection then frees before the objects are counted.
+        try (RosterProcess process = RosterProcess.builder().jvmOptions("-Xmx1g", "-XX:SoftRefLRUPolicyMSPerMB=0")
                 .property("roster.deletion.restorable-for", "3s").build().start().awaitReady()) {
             server = process;
             admin = server.client();
