@@ -146,7 +146,7 @@ class ClusterAlertsIT {
         Calls.sideBySide(
                 List.of(this::spoilTheStorage, this::notifyInVain, this::silenceACrowd, this::failTheChecksOfAService,
                         this::overtakeAScheduledChange,
-                        this::followABrokenRepository, this::bindABrokenSecretStore, this::sendLargeBodiesSlowly,
+                        this::followABrokenRepository, this::loseASecretStore, this::sendLargeBodiesSlowly,
                         this::fillTheDisk));
         assumeTrue(cluster.hasSmallDisk(), "a file system of limited size can't be mounted here: that takes root");
     }
@@ -214,13 +214,15 @@ class ClusterAlertsIT {
         prometheus.awaitFiring("RosterGitFailing");
     }
 
-    private void bindABrokenSecretStore() {
+    private void loseASecretStore() {
         String namespace = "/api/v1/namespaces/from-vault";
-        admin.expect(201, first.address(), "PUT", namespace + "/configs/orders",
-                "{\"format\": \"properties\", \"content\": \"a={vault}db#password\"}");
         admin.expect(200, first.address(), "PUT", namespace + "/secret-stores/vault", """
                 {"connection": {"type": "vault_kv", "auth": "token", "address": "%s"}, "credential": "token",
-                 "access": [{"items": ["*"], "paths": ["*"]}]}""".formatted(neighbours.url("/vault")));
+                 "access": [{"items": ["*"], "paths": ["*"]}], "pollInterval": "PT1S"}"""
+                .formatted(neighbours.url("")));
+        admin.expect(201, first.address(), "PUT", namespace + "/configs/orders",
+                "{\"format\": \"properties\", \"content\": \"a={vault}db#password\"}");
+        neighbours.breakTheSecretStore();
         prometheus.awaitFiring("RosterSecretStoreFailing");
     }
 
@@ -305,7 +307,8 @@ class ClusterAlertsIT {
         prometheus.awaitFiring("RosterMasterKeyFailing", third);
         prometheus.awaitFiring("RosterCertificateEnds", third);
         // Tokens go by the clock of the majority.
-        second.restart().awaitReady();
+        second.stop();
+        second.restart();
         program.expect(200, second.address(), "GET", DEFAULT + "/keys/missed-0", "");
         prometheus.awaitFiring("RosterTokenEnds");
     }

@@ -1,5 +1,7 @@
 package dev.roster.system.monitoring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.roster.api.security.Role;
@@ -18,12 +20,14 @@ final class Neighbours implements AutoCloseable {
     private final HttpServer web;
     private final RosterProcess west;
     private volatile boolean webIsBroken;
+    private volatile boolean vaultIsBroken;
 
     /** Returns while the data center starts. */
     Neighbours(Path directory) throws IOException {
         backups = Files.createDirectory(directory.resolve("backups"));
         tokenFile = Files.writeString(directory.resolve("west.token"), "none-yet");
         web = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::answer);
+        web.createContext("/v1/", this::answerAsVault);
         web.start();
         west = RosterProcess.builder().property("roster.federation.name", "west")
                 .property("roster.federation.followers.east", "admin").build().start();
@@ -34,6 +38,19 @@ final class Neighbours implements AutoCloseable {
             int whenBroken = exchange.getRequestURI().getPath().equals("/gone") ? 404 : 500;
             exchange.sendResponseHeaders(webIsBroken ? whenBroken : 204, -1);
         }
+    }
+
+    private void answerAsVault(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(vaultIsBroken ? 500 : 200, 0);
+            exchange.getResponseBody().write("""
+                    {"data": {"ttl": 0, "renewable": false, "data": {"password": "hunter22"},
+                              "metadata": {"version": 1, "created_time": "2026-01-01T00:00:00Z"}}}""".getBytes(UTF_8));
+        }
+    }
+
+    void breakTheSecretStore() {
+        vaultIsBroken = true;
     }
 
     /** Tells a member of them. */
