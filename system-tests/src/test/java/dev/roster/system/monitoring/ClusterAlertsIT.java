@@ -320,7 +320,8 @@ class ClusterAlertsIT {
     @Provokes({"RosterKeysRefused", "RosterStoreFills", "RosterSnapshotFails", "RosterRequestsFail"})
     void theStoreIsFilled() throws Exception {
         third.kill();
-        assertThat(WatchedCluster.run(Tools.require("prlimit").toString(), "--pid=" + second.pid(),
+        ProcessHandle underFaketime = ProcessHandle.of(second.pid()).orElseThrow().children().findAny().orElseThrow();
+        assertThat(WatchedCluster.run(Tools.require("prlimit").toString(), "--pid=" + underFaketime.pid(),
                 "--fsize=" + (32 << 20))).isTrue();
         int documents = 0;
         while (admin.publish(first.address(), "large-" + documents, "x".repeat(1_000_000)) == 201) {
