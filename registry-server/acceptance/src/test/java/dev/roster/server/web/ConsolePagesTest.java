@@ -34,6 +34,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import tools.jackson.databind.JsonNode;
 
 /** The console on a real server, where values are absent that a fake has: none of its pages fails, whatever is asked. */
 class ConsolePagesTest extends ServerTest {
@@ -81,6 +82,7 @@ class ConsolePagesTest extends ServerTest {
         assertThat(flaws(open(get("/console/sign-in")).body())).isEmpty();
         signIn("/console//x");
 
+        List<String> environments = environments();
         List<String> failed = new ArrayList<>();
         for (String page : pages()) {
             if (page.contains(EMPTY_NAMESPACE) && isAboutOneThing(page) && !sampled()) {
@@ -92,7 +94,8 @@ class ConsolePagesTest extends ServerTest {
                 if (shown.statusCode() >= 500 || (isPage && shown.body().contains("??"))) {
                     failed.add(shown.statusCode() + " " + page + query);
                 } else if (isPage && shown.body().contains("<html")) {
-                    Stream.concat(flaws(shown.body()).stream(), Jargon.in(withOwnData(shown.body(), page)).stream())
+                    Stream.concat(flaws(shown.body()).stream(),
+                            Jargon.in(withOwnData(shown.body(), page, environments)).stream())
                             .forEach(flaw -> failed.add(flaw + " on " + page));
                 }
             }
@@ -113,9 +116,14 @@ class ConsolePagesTest extends ServerTest {
                 .contains("in all environments", "in the whole environment").doesNotContain("admin everywhere");
     }
 
-    /** Pages about the whole server also list what other tests have made, whose names and texts may be anything. */
-    private static Document withOwnData(String html, String path) {
+    /**
+     * Pages about the whole server, and choices of an environment, also list what other tests have made, whose names and texts may
+     * be anything.
+     */
+    private static Document withOwnData(String html, String path, List<String> environments) {
         Document page = Jsoup.parse(html, path);
+        page.select("option, a, label").stream().filter(choice -> environments.contains(choice.text()))
+                .forEach(Element::remove);
         if (!path.contains("/ns/")) {
             page.select("main :is(tbody tr, li, option)").stream().filter(row -> !row.text().contains(NAMESPACE))
                     .forEach(Element::remove);
@@ -253,6 +261,10 @@ class ConsolePagesTest extends ServerTest {
                 variable.group(1).replaceFirst("^app$", "item").replace("environment", "ns"), List.of("x"))) {
             addPages(pattern.substring(0, variable.start()) + value + pattern.substring(variable.end()), pages);
         }
+    }
+
+    private List<String> environments() {
+        return read(send(asAdmin("/api/v1/environments")), JsonNode.class).get("items").findValuesAsString("name");
     }
 
     private void create(String environment) {
