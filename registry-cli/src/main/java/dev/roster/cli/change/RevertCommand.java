@@ -158,9 +158,10 @@ final class RevertCommand extends ApiCommand {
                                     : Published.Status.UNCHANGED)));
         }
         if (!undone) {
-            throw new Refused("There is nothing to undo." + (planned.kept().isEmpty()
-                    ? ""
-                    : " To undo what is kept, add --restore-secrets or --enable-flags."));
+            throw new Refused(planned.kept().isEmpty()
+                    ? "There is nothing to undo."
+                    : "Only secrets or disabled flags are left to undo, and an undo keeps those."
+                            + " To undo them too, add --restore-secrets or --enable-flags.");
         }
         api.terminal().err().println("roster: Nothing is left to undo.");
         return new Published(List.copyOf(versions.values()), null);

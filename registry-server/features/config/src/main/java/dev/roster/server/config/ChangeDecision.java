@@ -221,13 +221,14 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
         if (text == null || kept.stream().anyMatch(note -> note.name() == null)) {
             throw ConfigException.undoConflict("Version " + version + " of " + item
                     + " has other secrets, and the current ones cannot be kept in it."
-                    + " To bring back its secrets too, set restoreSecrets");
+                    + " To bring back its secrets too, use --restore-secrets, or restoreSecrets in the API");
         }
         if (!kept.isEmpty() && text.equals(Text.of(current))) {
             throw ConfigException.undoConflict(
                     "Version " + version + " of " + item + " differs only in secrets or disabled flags, such as "
                             + kept.getFirst().name()
-                            + ", which a rollback keeps. To take them back, set restoreSecrets or enableFlags");
+                            + ", which a rollback keeps. To take them back, use --restore-secrets or --enable-flags,"
+                            + " or restoreSecrets or enableFlags in the API");
         }
         // The version may predate the startup check.
         Publication.requireStart(text.format(), text.content());
