@@ -19,13 +19,17 @@ final class PropertyValues {
     private static final int MAX_PLACEHOLDERS = 200;
     /** Linux accepts no longer variable. */
     private static final int MAX_LENGTH = 128 * 1024;
-    /** A URL or connection string is encrypted as a whole for the password in it, which must not change its meaning. */
-    private static final Pattern ADDRESS = Pattern.compile("(?i)://|^jdbc:|[?&;\\s](?:password|pwd|\\w+key)=");
+    /**
+     * A URL, a connection string or a placeholder with a default. It is encrypted as a whole for the password in it, which must not
+     * change its meaning.
+     */
+    private static final Pattern AROUND_A_PASSWORD = Pattern
+            .compile("(?i)://|^jdbc:|[?&;\\s](?:password|pwd|\\w+key)=|^\\$\\{[\\w.-]+:.*}$");
 
     private final Map<String, String> values = new HashMap<>();
     private int placeholders;
 
-    /** @param masked the same with masked secrets, which have no placeholders unless they are an {@link #ADDRESS} */
+    /** @param masked the same with masked secrets, which have no placeholders unless they match {@link #AROUND_A_PASSWORD} */
     PropertyValues(List<EffectiveProperty> properties, List<EffectiveProperty> masked) {
         properties.forEach(one -> values.put(one.name(), one.chosen().value()));
         masked.stream().filter(one -> one.chosen().value().contains(TextDiff.MASK))
@@ -34,7 +38,9 @@ final class PropertyValues {
     }
 
     private static String escape(String secret) {
-        return secret.lines().count() == 1 && ADDRESS.matcher(secret).find() ? secret : secret.replace("${", "\\${");
+        return secret.lines().count() == 1 && AROUND_A_PASSWORD.matcher(secret).find()
+                ? secret
+                : secret.replace("${", "\\${");
     }
 
     private static String relaxed(String name) {

@@ -57,18 +57,19 @@ class RunCommandTest extends CommandTest {
     }
 
     @Test
-    void resolvesAUrlOrConnectionStringThatIsEncryptedForItsPassword() throws Exception {
+    void resolvesAValueThatIsEncryptedForThePasswordInIt() throws Exception {
         admin().publish("orders", "properties", """
                 host=127.0.0.1
                 db.url={secret}mongodb://app:hunter2@${host}:${port:27017}/x
                 db.source={secret}Server=${host};Password=hunter2
+                db.password={secret}${DB_PW:hunter3}
                 """);
         become(user("app", "reader", true));
 
         assertThat(exitCode(start(script("env", "--env=DB_*")))).as(printed()).isZero();
 
         assertThat(printed()).contains("DB_URL=mongodb://app:hunter2@127.0.0.1:27017/x\n",
-                "DB_SOURCE=Server=127.0.0.1;Password=hunter2\n");
+                "DB_SOURCE=Server=127.0.0.1;Password=hunter2\n", "DB_PASSWORD=hunter3\n");
     }
 
     @Test

@@ -66,13 +66,14 @@ class MistakesTest {
     @ValueSource(strings = {"spring.datasource.password=x", "DB_PASSWORD=1234", "a.clientSecret=x", "api-key=x",
             "api-keys[1]=x", "aws.secret-access-key=/Ab3+", "acl-token=x", "user.password={noop}x", "encrypt.key=x",
             "azure=AccountName=a;AccountKey=Ab3+==", "bus=Endpoint=sb://a/;SharedAccessKeyName=n;SharedAccessKey=Ab3=",
-            "otlp.headers.Authorization=Basic YTpi"})
+            "otlp.headers.Authorization=Basic YTpi", "db.password=${DB_PW:hunter2}", "db.password=${A:${b.c:hunter2}}"})
     void recognizesAPlainPassword(String line) {
         assertThat(PlainPasswords.find(DocumentFormat.PROPERTIES, line)).hasSize(1);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"password=", "password=${DB}", "password=${DB:}", "password=@db.password@",
+    @ValueSource(strings = {"password=", "password=${DB}", "password=${DB:}", "password=${A:${B}}",
+            "password=${DB:#{null}}", "show-password=${SHOW:false}", "max-token=${MAX:4096}", "password=@db.password@",
             "password=ENC(abc)", "password={bcrypt}$2a$10$a", "password={cipher}00", "password={secret}x",
             "password={not-secret}x", "password={vault}a/b#c", "show-password=false", "password.min-length=8",
             "password-file=x", "paths.reset-password=/reset", "private-key=classpath:a.pem", "max-token=4096",

@@ -8,6 +8,7 @@ import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.spring.SpringName;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Recognizes unencrypted passwords and keys by the names of their properties, or inside a URL or connection string. XML and plain text have none. */
@@ -32,6 +33,8 @@ public final class PlainPasswords {
             .compile("(?i:true|false|null|none)|\\[]|\\{}|(?:classpath|file):.*|https?://[^@]*|\\.?/[a-z0-9/._*{}-]*");
     /** The value of the HTTP header {@code Authorization}. */
     private static final Pattern CREDENTIALS = Pattern.compile("[\\w-]+ \\S+");
+    /** A value that is one placeholder with a default, which may be such a placeholder too. */
+    private static final Pattern WITH_DEFAULT = Pattern.compile("(?:\\$\\{[\\w.-]++:){1,9}+(.*?)}{1,9}");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,7}");
 
     private static final ParseCache.Reader<List<DocumentText>> FOUND = new ParseCache.Reader<>(PlainPasswords::search,
@@ -55,10 +58,12 @@ public final class PlainPasswords {
             return true;
         }
         String name = SpringName.of(path).path();
+        Matcher placeholder = WITH_DEFAULT.matcher(value);
+        String shown = placeholder.matches() ? placeholder.group(1) : value;
         boolean named = NAME.matcher(lastPart(name)).find() || name.equals("encrypt.key")
-                || (lastPart(name).equals("authorization") && CREDENTIALS.matcher(value).matches());
-        return named && isLiteral(value) && !SETTING.matcher(value).matches()
-                && !name.startsWith("logging.level.") && !(name.endsWith("token") && NUMBER.matcher(value).matches());
+                || (lastPart(name).equals("authorization") && CREDENTIALS.matcher(shown).matches());
+        return named && isLiteral(shown) && !SETTING.matcher(shown).matches()
+                && !name.startsWith("logging.level.") && !(name.endsWith("token") && NUMBER.matcher(shown).matches());
     }
 
     /** Returns whether a value stands in the document itself, where every reader sees it. */
