@@ -76,6 +76,7 @@ final class RotationBed implements AutoCloseable {
                 .property("roster.git.allowed-addresses", "127.0.0.1")
                 .property("roster.notifications.receivers.test.events",
                         "secret.rotated,secret.failing,secret.recovered")
+                .property("roster.notifications.console-url", "http://127.0.0.1/console")
                 .property("roster.notifications.receivers.test.url", receiver)));
         database.sql("""
                 create table entries (author text default current_user);

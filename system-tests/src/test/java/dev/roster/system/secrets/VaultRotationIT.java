@@ -255,7 +255,8 @@ class VaultRotationIT {
     void noValueIsWrittenAnywhere() throws Exception {
         bed.awaitDelivered(bed.rotateTo("bob"));
         soon().untilAsserted(
-                () -> assertThat(bed.written.resolve("notifications")).content().contains("secret.rotated"));
+                () -> assertThat(bed.written.resolve("notifications")).content()
+                        .containsPattern("secret\\.rotated.*/console/ns/[\\w-]+/configs/"));
         assertThat(bed.download("audit", ApiCall.get("/audit").query("limit", 1000))).content()
                 .contains("config.rotate-reference");
         assertThat(bed.download("backup", ApiCall.get("/cluster/backup"))).content(ISO_8859_1).contains(KV);

@@ -59,7 +59,7 @@ final class SecretEvents {
                 .max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
         return new Event(EventType.SECRET_ROTATED, place.namespace(), place.item(), revision, at,
                 "A secret of " + place.item() + " in " + place.namespace() + " has changed in its store.",
-                "items/" + place.item(),
+                "configs/" + place.item(),
                 Map.of("item", place.item()));
     }
 }
