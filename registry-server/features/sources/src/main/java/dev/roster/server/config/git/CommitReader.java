@@ -429,7 +429,7 @@ final class CommitReader {
             return;
         }
         DocumentChange change = new DocumentChange(view, new ItemKey(namespace, item), publication);
-        change.warnings(change.newPasswords()).stream().limit(1).forEach(one -> notes.add(FileWarning.of(path, one)));
+        FileWarning.ofPasswords(path, change).ifPresent(notes::add);
         changes.add(new ItemChange.Publish(new ItemKey(namespace, item), publication,
                 current == null ? new Expectation.Absent() : new Expectation.Version(current.entry().version())));
         if (current != null) {

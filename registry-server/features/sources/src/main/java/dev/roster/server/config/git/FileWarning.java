@@ -1,7 +1,9 @@
 package dev.roster.server.config.git;
 
 import dev.roster.internal.MalformedTextException;
+import dev.roster.server.config.DocumentChange;
 import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.ArrayList;
@@ -47,6 +49,17 @@ public record FileWarning(String file, int line, int column, String text) {
                 .collect(Collectors.joining());
         return findings.stream().findFirst()
                 .map(first -> new FileWarning(file, first.line(), first.column(), first.problem() + more));
+    }
+
+    /** Returns one warning for all new passwords of a file in plain text. */
+    static Optional<FileWarning> ofPasswords(String file, DocumentChange change) {
+        List<DocumentText> passwords = change.newPasswords();
+        String more = passwords.size() < 2
+                ? ""
+                : passwords.stream().skip(1).map(DocumentText::path)
+                        .collect(Collectors.joining(", ", ". The file has " + (passwords.size() - 1) + " more: ", ""));
+        return change.warnings(passwords).stream().findFirst().map(first -> of(file, first))
+                .map(first -> new FileWarning(file, first.line, first.column, first.text + more));
     }
 
     FileWarning after(String prefix) {

@@ -146,9 +146,10 @@ class GitFetcherTest extends GitFixture {
 
     @Test
     void advisesAReferenceForANewPlainPassword() {
-        follow(Edits.REFUSE, Map.of("db.properties", "a=1\npassword=hunter2"));
+        follow(Edits.REFUSE, Map.of("db.properties", "a=1\npassword=hunter2\nmail.secret=hunter2\napi-key=hunter2"));
 
-        assertThat(standing().applied().notes()).singleElement().asString().contains("line=2", "{roster}")
+        assertThat(standing().applied().notes()).singleElement().asString()
+                .contains("line=2", "{roster}", "2 more", "mail.secret", "api-key")
                 .doesNotContain("hunter2");
     }
 
