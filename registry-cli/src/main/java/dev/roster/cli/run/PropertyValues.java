@@ -2,6 +2,7 @@ package dev.roster.cli.run;
 
 import dev.roster.api.config.EffectiveProperty;
 import dev.roster.api.config.PropertyOrigin;
+import dev.roster.api.config.SecretPlaceholders;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.publish.TextDiff;
 import java.util.HashMap;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 /**
  * Resolves placeholders among the properties. It never looks at the environment, from which an editor could otherwise
@@ -19,17 +19,11 @@ final class PropertyValues {
     private static final int MAX_PLACEHOLDERS = 200;
     /** Linux accepts no longer variable. */
     private static final int MAX_LENGTH = 128 * 1024;
-    /**
-     * A URL, a connection string or a placeholder with a default. It is encrypted as a whole for the password in it, which must not
-     * change its meaning.
-     */
-    private static final Pattern AROUND_A_PASSWORD = Pattern
-            .compile("(?i)://|^jdbc:|[?&;\\s](?:password|pwd|\\w+key)=|^\\$\\{[\\w.-]+:.*}$");
 
     private final Map<String, String> values = new HashMap<>();
     private int placeholders;
 
-    /** @param masked the same with masked secrets, which have no placeholders unless they match {@link #AROUND_A_PASSWORD} */
+    /** @param masked the same with masked secrets, of which only some have {@link SecretPlaceholders} */
     PropertyValues(List<EffectiveProperty> properties, List<EffectiveProperty> masked) {
         properties.forEach(one -> values.put(one.name(), one.chosen().value()));
         masked.stream().filter(one -> one.chosen().value().contains(TextDiff.MASK))
@@ -38,9 +32,7 @@ final class PropertyValues {
     }
 
     private static String escape(String secret) {
-        return secret.lines().count() == 1 && AROUND_A_PASSWORD.matcher(secret).find()
-                ? secret
-                : secret.replace("${", "\\${");
+        return SecretPlaceholders.areIntended(secret) ? secret : secret.replace("${", "\\${");
     }
 
     private static String relaxed(String name) {

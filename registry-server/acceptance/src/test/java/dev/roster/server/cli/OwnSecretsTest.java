@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.PropertyPlaceholderHelper;
 
 /** Roster's own secret store, by the command line and the API of a whole server. */
 @Timeout(120)
@@ -57,6 +58,23 @@ class OwnSecretsTest extends CommandTest {
                         page -> !page.get("items").isEmpty()).toString()))
                 .allSatisfy(text -> assertThat(text).contains("orders/db").doesNotContain("first-password",
                         "second-password"));
+    }
+
+    /** The oracle is Spring's own resolver: a password is either rejected, or arrives as it was set. */
+    @Test
+    void rejectsAPasswordThatSpringWouldAlter() {
+        admin().publish("orders", "properties", LOGIN);
+        for (String password : List.of("Xy${k9Qz:rest}w7", "a${b}", "a$b{c}", "a}b${c", "$$")) {
+            HttpResponse<String> set = admin().call("POST", "/secret-changes",
+                    "{'action': 'set', 'path': 'orders/db', 'fields': {'password': '" + password + "'}}");
+            boolean kept = new PropertyPlaceholderHelper("${", "}", ":", null, true)
+                    .replacePlaceholders(password, _ -> "resolved").equals(password);
+
+            assertThat(set.statusCode()).as(password).isEqualTo(kept ? 200 : 400);
+            assertThat(kept || (set.body().contains("placeholder") && !set.body().contains(password))).isTrue();
+        }
+        assertThat(application.content("orders")).isEqualTo(login("ann", "$$"));
+        roster(0, "secrets set orders/db url=mongodb://app:hunter2@${host}/x");
     }
 
     @Test

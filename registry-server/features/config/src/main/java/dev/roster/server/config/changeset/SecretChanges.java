@@ -1,5 +1,6 @@
 package dev.roster.server.config.changeset;
 
+import dev.roster.api.config.SecretPlaceholders;
 import dev.roster.api.secrets.NamedSecret;
 import dev.roster.api.secrets.SecretChangeRequest;
 import dev.roster.api.secrets.SecretChanged;
@@ -106,6 +107,10 @@ public final class SecretChanges {
                 request.emergency() == null ? null : given.conceal(request.emergency()), 0);
         if (action != Action.SET && !values.isEmpty()) {
             throw new InvalidArgumentException("fields", null, "none with this action");
+        }
+        if (values.values().stream().filter(Objects::nonNull).anyMatch(SecretPlaceholders::areAccidental)) {
+            throw new InvalidArgumentException("fields", null,
+                    "a password without ${...}, which Spring would read as a placeholder and replace");
         }
         return retrying(name, view -> {
             SecretChange change = new SecretChange(name, action,
