@@ -14,6 +14,7 @@ import dev.roster.cli.connection.NamespaceOptions;
 import dev.roster.client.ApiCall;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -68,6 +69,11 @@ public final class ActivityCommand extends ApiCommand {
             Activity page = api.ask(call.query("limit", Math.min(PAGE, limit - all.size())).query("before", cursor),
                     Activity.class);
             all.addAll(page.entries());
+            if (cursor == null && page.restoredAt() != null && page.restoredAt().isAfter(start)) {
+                api.terminal().err()
+                        .println("roster: A backup was restored at " + page.restoredAt().truncatedTo(ChronoUnit.SECONDS)
+                                + ". The changes that it replaced are not listed.");
+            }
             cursor = page.nextCursor();
         } while (cursor != null && all.size() < limit);
         if (cursor != null) {

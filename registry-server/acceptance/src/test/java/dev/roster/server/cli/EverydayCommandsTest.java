@@ -3,16 +3,24 @@ package dev.roster.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.RestoreMark;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** Services, flags, keys, canaries and contexts. */
 class EverydayCommandsTest extends CommandTest {
@@ -206,5 +214,19 @@ class EverydayCommandsTest extends CommandTest {
         input = "correct horse battery".getBytes(StandardCharsets.UTF_8);
         roster(0, "login --password-file=- --user=" + reader.name);
         assertThat(roster(1, "config set orders b=1")).contains("sign in again");
+    }
+
+    @Test
+    void theActivitySaysThatARestoreHasReplacedChanges(@Autowired Store store) {
+        admin().publish("orders", "yaml", "a: 1");
+        assertThat(roster(0, "activity")).doesNotContain("restored");
+        Outcome.await(AuditContext.outside(() -> store.commit(Txn.of(new Operation.PutKey(RestoreMark.KEY,
+                RestoreMark.next(store.view(), "backup", Instant.now(), 0, Instant.now()))))));
+        try {
+            assertThat(roster(0, "activity")).containsOnlyOnce("A backup was restored at");
+        } finally {
+            // The other tests of this server expect version numbers that begin with 1.
+            Outcome.await(AuditContext.outside(() -> store.commit(Txn.of(new Operation.DeleteKeys(RestoreMark.KEY)))));
+        }
     }
 }
