@@ -12170,7 +12170,7 @@ components:
       description: 'The most likely cause of failing requests'
       required: [kind, service, instances]
       properties:
-        kind: {type: string, description: 'change, gray_release, canary, deployment, rotation, maintenance, drain, crash, stop, unhealthy, no_instance, health_indicator, instance, unreachable, unknown, or hidden if the caller may not read it; later releases may add others'}
+        kind: {type: string, description: 'change, gray_release, canary, deployment, rotation, restore, maintenance, drain, crash, stop, unhealthy, no_instance, health_indicator, instance, unreachable, unknown, or hidden if the caller may not read it; later releases may add others'}
         service: {type: string, description: 'Where it is'}
         at: {type: string, format: date-time, description: 'When it happened; absent if that is not known'}
         item: {type: string, description: 'That of a gray release or rotation'}

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The most likely cause of failing requests.
  *
- * @param kind {@code change}, {@code gray_release}, {@code canary}, {@code deployment}, {@code rotation},
+ * @param kind {@code change}, {@code gray_release}, {@code canary}, {@code deployment}, {@code rotation}, {@code restore},
  *     {@code maintenance}, {@code drain}, {@code crash}, {@code stop}, {@code unhealthy}, {@code no_instance}, {@code health_indicator}, {@literal instance},
  *     {@code unreachable}, {@code unknown}, or {@code hidden} if the caller may not read it; later servers may have more
  * @param service where it is

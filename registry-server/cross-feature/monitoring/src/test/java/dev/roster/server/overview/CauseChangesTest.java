@@ -139,6 +139,17 @@ class CauseChangesTest {
         assertThat(blamed()).isNotEmpty().isEqualTo(before);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 0, RESTORE", "1, 0, UNKNOWN", "2, 60, UNKNOWN"})
+    void aRestoreIsNamedIfFailuresBeginWithTheVersionThatItBringsBack(long lost, int seconds, Cause.Kind kind) {
+        serve(20, lost, 0);
+        markRestore();
+        serve(seconds, 1, 0);
+        serve(5, 1, 9);
+
+        assertThat(diagnosis().cause().kind()).isEqualTo(kind);
+    }
+
     @Test
     void aRotationIsNamedInsteadOfTheVersionBeforeIt() {
         remote.bind(local, vault, NamespaceName.DEFAULT, null, "*", "db");

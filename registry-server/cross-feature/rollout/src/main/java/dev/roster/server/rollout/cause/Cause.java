@@ -25,7 +25,7 @@ public record Cause(Kind kind, ServiceKey service, @Nullable Instant at, Set<Pub
 
     /** The API names them in lower case. */
     public enum Kind {
-        CHANGE, GRAY_RELEASE, CANARY, DEPLOYMENT, ROTATION, MAINTENANCE, DRAIN, CRASH, STOP, UNHEALTHY, NO_INSTANCE,
+        CHANGE, GRAY_RELEASE, CANARY, DEPLOYMENT, ROTATION, RESTORE, MAINTENANCE, DRAIN, CRASH, STOP, UNHEALTHY, NO_INSTANCE,
         /** A health indicator fails, and its instances still get requests. */
         HEALTH_INDICATOR,
         /** Some instances fail, and others with the same code and items do not. */
@@ -68,6 +68,7 @@ public record Cause(Kind kind, ServiceKey service, @Nullable Instant at, Set<Pub
             case CANARY -> name + " fails with its canary " + subject;
             case DEPLOYMENT -> name + " fails with its version " + subject;
             case ROTATION -> "The failures of " + name + " began with the rotation of a secret of " + subject + when;
+            case RESTORE -> "The failures of " + name + " began with the restore of a backup" + when;
             case MAINTENANCE -> name + " lost " + some + when + " to the maintenance of " + subject + ", by " + by;
             case DRAIN -> name + " lost " + some + when + ": taken out of use" + (by == null ? "" : " by " + by);
             case CRASH -> name + " lost " + some + when + ": crashed or became unreachable";

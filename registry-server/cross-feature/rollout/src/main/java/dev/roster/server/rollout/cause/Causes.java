@@ -256,6 +256,7 @@ public final class Causes implements GrayAnalysis.DependencyFaults {
         Optional<Cause> code = ofCode(view, service, instances);
         return code.filter(_ -> instances.areNew())
                 .or(() -> changes.arrivedBefore(instances))
+                .or(() -> changes.restore(instances, onset))
                 .or(() -> code.filter(one -> one.kind() == Kind.CANARY))
                 .or(() -> instances.areNew() ? changes.awaitingRestart(instances) : Optional.empty())
                 .or(() -> changes.rotation(requests.uses(service).items(), onset))

@@ -13,6 +13,7 @@ import dev.roster.server.config.reference.Rotation;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.Change.Published;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class ChangeSuspects {
     /** The connections of a pool fail one by one after a rotation. */
     private static final Duration AFTER_ROTATION = Duration.ofSeconds(15);
 
+    private static final Duration AFTER_RESTORE = Duration.ofSeconds(15);
     private static final Duration AFTER_UNDO = Duration.ofSeconds(15);
     private static final int MAX_VERSIONS = 5;
 
@@ -107,6 +109,14 @@ final class ChangeSuspects {
                 .filter(one -> isWithin(one.at(), AFTER_ROTATION, onset)).max(Comparator.comparing(Rotation::at))
                 .map(one -> new Cause(Cause.Kind.ROTATION, service, one.at(), Set.of(new Published(one.item(), 0)),
                         one.item().name().value(), List.of(), null, null));
+    }
+
+    /** A restore brings earlier versions back under their own numbers, so no publication stands for it. */
+    Optional<Cause> restore(InstanceFailures instances, Instant onset) {
+        return Optional.of(RestoreMark.read(view).at())
+                .filter(at -> isWithin(at, AFTER_RESTORE, onset) && instances.beganWithEarlierVersion())
+                .map(at -> new Cause(Cause.Kind.RESTORE, service, at, Set.of(), null, List.of(), null,
+                        instances.describe()));
     }
 
     private static boolean isWithin(Instant event, Duration before, Instant time) {

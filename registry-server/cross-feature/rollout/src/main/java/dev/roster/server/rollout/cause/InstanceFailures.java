@@ -136,6 +136,14 @@ final class InstanceFailures {
                                 && one.first().from().isBefore(published.plus(CLOSE))));
     }
 
+    /** Returns whether the last change of a failing instance before its failures took an item back to an earlier version. */
+    boolean beganWithEarlierVersion() {
+        return failing.stream().anyMatch(one -> one.before.reversed().stream().map(RequestSpan::items)
+                .filter(items -> !items.equals(one.first().items())).limit(1)
+                .flatMap(items -> items.entrySet().stream())
+                .anyMatch(had -> had.getValue() > one.first().versionOf(had.getKey())));
+    }
+
     private boolean runsFailingCode(RequestSpan span) {
         return failing.stream().anyMatch(one -> one.first().version().equals(span.version()));
     }
