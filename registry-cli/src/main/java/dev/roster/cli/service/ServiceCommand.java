@@ -197,7 +197,8 @@ public final class ServiceCommand extends NamespaceOptions implements CommandGro
         return switch (cause.kind()) {
             case "gray_release", "canary" -> "rollout status";
             case "hidden" -> "activity --application=" + failure.service();
-            case "change", "rotation", "unknown", "unreachable" -> "activity --application=" + cause.service();
+            case "change", "rotation", "restore", "unknown", "unreachable" ->
+                "activity --application=" + cause.service();
             default -> "service show " + cause.service();
         };
     }

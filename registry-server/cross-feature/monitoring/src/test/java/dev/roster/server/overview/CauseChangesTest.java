@@ -140,7 +140,7 @@ class CauseChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 0, RESTORE", "1, 0, UNKNOWN", "2, 60, UNKNOWN"})
+    @CsvSource({"2, 0, RESTORE", "1, 0, UNKNOWN", "2, 11, UNKNOWN", "2, 60, UNKNOWN"})
     void aRestoreIsNamedIfFailuresBeginWithTheVersionThatItBringsBack(long lost, int seconds, Cause.Kind kind) {
         serve(20, lost, 0);
         markRestore();

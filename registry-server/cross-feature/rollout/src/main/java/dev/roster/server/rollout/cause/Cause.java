@@ -45,7 +45,14 @@ public record Cause(Kind kind, ServiceKey service, @Nullable Instant at, Set<Pub
         if (!changes.isEmpty()) {
             return changes;
         }
-        return kind == Kind.MAINTENANCE ? List.of(service.namespace(), String.valueOf(subject)) : service;
+        return kind == Kind.MAINTENANCE || kind == Kind.RESTORE
+                ? List.of(service.namespace(), kind, String.valueOf(subject))
+                : service;
+    }
+
+    /** Returns whether it has changed what the service's items deliver. */
+    boolean changesItems() {
+        return !changes.isEmpty() || kind == Kind.RESTORE;
     }
 
     /** Returns whether the service has lost instances, which its own health shows as well. */

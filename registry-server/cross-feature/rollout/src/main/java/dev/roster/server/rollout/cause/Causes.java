@@ -176,12 +176,12 @@ public final class Causes implements GrayAnalysis.DependencyFaults {
         // An application may serve requests without being in lookups.
         if (losses.isDown() && down.at() != null && served.lastReport().isBefore(down.at().plus(REPORT_DELAY))) {
             // A bad value often fails requests first, and then a health indicator.
-            return Chain.own(own.filter(one -> down.kind() == Kind.UNHEALTHY && !one.changes().isEmpty()).orElse(down));
+            return Chain.own(own.filter(one -> down.kind() == Kind.UNHEALTHY && one.changesItems()).orElse(down));
         }
         Map.Entry<ServiceKey, Instant> called = failingCalls(service, recent, served, visited).findFirst().orElse(null);
         if (called == null) {
             boolean callsMayFollow = !recent.calls().isEmpty() && clock.instant().isBefore(onset.plus(CALLS_LAG));
-            return Chain.own(own.filter(one -> !callsMayFollow || one.changes().isEmpty()).or(() -> losses.at(onset))
+            return Chain.own(own.filter(one -> !callsMayFollow || !one.changesItems()).or(() -> losses.at(onset))
                     .or(() -> failingIndicator(view, service))
                     .orElse(Cause.of(Kind.UNKNOWN, service)));
         }

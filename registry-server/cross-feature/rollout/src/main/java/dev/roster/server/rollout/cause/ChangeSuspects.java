@@ -114,7 +114,7 @@ final class ChangeSuspects {
     /** A restore brings earlier versions back under their own numbers, so no publication stands for it. */
     Optional<Cause> restore(InstanceFailures instances, Instant onset) {
         return Optional.of(RestoreMark.read(view).at())
-                .filter(at -> isWithin(at, AFTER_RESTORE, onset) && instances.beganWithEarlierVersion())
+                .filter(at -> isWithin(at, AFTER_RESTORE, onset) && instances.beganWithEarlierVersion(at))
                 .map(at -> new Cause(Cause.Kind.RESTORE, service, at, Set.of(), null, List.of(), null,
                         instances.describe()));
     }

@@ -136,12 +136,13 @@ final class InstanceFailures {
                                 && one.first().from().isBefore(published.plus(CLOSE))));
     }
 
-    /** Returns whether the last change of a failing instance before its failures took an item back to an earlier version. */
-    boolean beganWithEarlierVersion() {
-        return failing.stream().anyMatch(one -> one.before.reversed().stream().map(RequestSpan::items)
-                .filter(items -> !items.equals(one.first().items())).limit(1)
-                .flatMap(items -> items.entrySet().stream())
-                .anyMatch(had -> had.getValue() > one.first().versionOf(had.getKey())));
+    /** Returns whether an item went back to an earlier version at about a time, and no instance has worked since. */
+    boolean beganWithEarlierVersion(Instant time) {
+        return healthy.isEmpty() && !workedWith(span -> span.to().isAfter(time.plus(DELIVERY)))
+                && failing.stream().anyMatch(one -> one.before.stream()
+                        .filter(span -> span.to().isAfter(time.minus(ACTIVE)))
+                        .flatMap(span -> span.items().entrySet().stream())
+                        .anyMatch(had -> had.getValue() > one.first().versionOf(had.getKey())));
     }
 
     private boolean runsFailingCode(RequestSpan span) {
