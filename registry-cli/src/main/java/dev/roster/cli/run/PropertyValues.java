@@ -2,9 +2,9 @@ package dev.roster.cli.run;
 
 import dev.roster.api.config.EffectiveProperty;
 import dev.roster.api.config.PropertyOrigin;
-import dev.roster.api.config.SecretPlaceholders;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.publish.TextDiff;
+import dev.roster.internal.SecretPlaceholders;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

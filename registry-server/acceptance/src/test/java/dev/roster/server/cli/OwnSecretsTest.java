@@ -64,7 +64,7 @@ class OwnSecretsTest extends CommandTest {
     @Test
     void rejectsAPasswordThatSpringWouldAlter() {
         admin().publish("orders", "properties", LOGIN);
-        for (String password : List.of("Xy${k9Qz:rest}w7", "a${b}", "a$b{c}", "a}b${c", "$$")) {
+        for (String password : List.of("Xy${k9Qz:rest}w7", "a${b}", "${k9:a}w7}", "a$b{c}", "a}b${c", "$$")) {
             HttpResponse<String> set = admin().call("POST", "/secret-changes",
                     "{'action': 'set', 'path': 'orders/db', 'fields': {'password': '" + password + "'}}");
             boolean kept = new PropertyPlaceholderHelper("${", "}", ":", null, true)

@@ -63,13 +63,14 @@ class RunCommandTest extends CommandTest {
                 db.url={secret}mongodb://app:hunter2@${host}:${port:27017}/x
                 db.source={secret}Server=${host};Password=hunter2
                 db.password={secret}${DB_PW:hunter3}
+                db.kept={secret}\\\\${a:b}
                 """);
         become(user("app", "reader", true));
 
         assertThat(exitCode(start(script("env", "--env=DB_*")))).as(printed()).isZero();
 
         assertThat(printed()).contains("DB_URL=mongodb://app:hunter2@127.0.0.1:27017/x\n",
-                "DB_SOURCE=Server=127.0.0.1;Password=hunter2\n", "DB_PASSWORD=hunter3\n");
+                "DB_SOURCE=Server=127.0.0.1;Password=hunter2\n", "DB_PASSWORD=hunter3\n", "DB_KEPT=${a:b}\n");
     }
 
     @Test

@@ -39,12 +39,13 @@ class PlainPasswordsApiTest extends NamespaceTest {
 
     @Test
     void encryptingAPublishedValueAdvisesARotationWithoutAWarning() {
-        admin().publish("orders", "yaml", "login: hunter2\nother: ${OTHER}\n");
+        admin().publish("orders", "yaml", "login: hunter2\nother: ${OTHER}\npin: ${PIN:1234}\n");
 
-        JsonNode check = check("", "login: '{secret}hunter2'\nother: '{secret}x'\nnew: '{secret}y'\n");
+        JsonNode check = check("",
+                "login: '{secret}hunter2'\nother: '{secret}x'\nnew: '{secret}y'\npin: '{secret}z'\n");
 
         assertThat(check.get("hints")).isEmpty();
-        assertThat(check.at("/secrets/toRotate").toString()).isEqualTo("[\"login\"]");
+        assertThat(check.at("/secrets/toRotate").toString()).isEqualTo("[\"login\",\"pin\"]");
         assertThat(check.at("/secrets/notice").asString()).contains("backups", "otate").doesNotContain("Git");
     }
 

@@ -73,6 +73,8 @@ class MistakesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"password=", "password=${DB}", "password=${DB:}", "password=${A:${B}}",
+            "password=${sm://db}", "password=${env:DB}", "password=${file:/A:b}", "password=${DB:-}",
+            "password=${DB:?required}",
             "password=${DB:#{null}}", "show-password=${SHOW:false}", "max-token=${MAX:4096}", "password=@db.password@",
             "password=ENC(abc)", "password={bcrypt}$2a$10$a", "password={cipher}00", "password={secret}x",
             "password={not-secret}x", "password={vault}a/b#c", "show-password=false", "password.min-length=8",

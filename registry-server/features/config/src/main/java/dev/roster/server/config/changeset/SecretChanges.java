@@ -1,11 +1,11 @@
 package dev.roster.server.config.changeset;
 
-import dev.roster.api.config.SecretPlaceholders;
 import dev.roster.api.secrets.NamedSecret;
 import dev.roster.api.secrets.SecretChangeRequest;
 import dev.roster.api.secrets.SecretChanged;
 import dev.roster.api.secrets.SecretMoveRequest;
 import dev.roster.api.secrets.SecretMoved;
+import dev.roster.internal.SecretPlaceholders;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException;

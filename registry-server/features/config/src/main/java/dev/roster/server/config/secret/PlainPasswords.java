@@ -1,5 +1,6 @@
 package dev.roster.server.config.secret;
 
+import dev.roster.internal.SecretPlaceholders;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
@@ -8,7 +9,6 @@ import dev.roster.server.config.format.ParseCache;
 import dev.roster.server.config.spring.SpringName;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Recognizes unencrypted passwords and keys by the names of their properties, or inside a URL or connection string. XML and plain text have none. */
@@ -33,8 +33,6 @@ public final class PlainPasswords {
             .compile("(?i:true|false|null|none)|\\[]|\\{}|(?:classpath|file):.*|https?://[^@]*|\\.?/[a-z0-9/._*{}-]*");
     /** The value of the HTTP header {@code Authorization}. */
     private static final Pattern CREDENTIALS = Pattern.compile("[\\w-]+ \\S+");
-    /** A value that is one placeholder with a default, which may be such a placeholder too. */
-    private static final Pattern WITH_DEFAULT = Pattern.compile("(?:\\$\\{[\\w.-]++:){1,9}+(.*?)}{1,9}");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,7}");
 
     private static final ParseCache.Reader<List<DocumentText>> FOUND = new ParseCache.Reader<>(PlainPasswords::search,
@@ -58,17 +56,17 @@ public final class PlainPasswords {
             return true;
         }
         String name = SpringName.of(path).path();
-        Matcher placeholder = WITH_DEFAULT.matcher(value);
-        String shown = placeholder.matches() ? placeholder.group(1) : value;
+        String shown = SecretPlaceholders.defaultOf(value).orElse(value);
         boolean named = NAME.matcher(lastPart(name)).find() || name.equals("encrypt.key")
                 || (lastPart(name).equals("authorization") && CREDENTIALS.matcher(shown).matches());
-        return named && isLiteral(shown) && !SETTING.matcher(shown).matches()
+        return named && isLiteral(value) && !SETTING.matcher(shown).matches()
                 && !name.startsWith("logging.level.") && !(name.endsWith("token") && NUMBER.matcher(shown).matches());
     }
 
     /** Returns whether a value stands in the document itself, where every reader sees it. */
     public static boolean isLiteral(String value) {
-        return SecretText.exposes(value) && !value.isBlank() && !INDIRECT.matcher(value).find();
+        String shown = SecretPlaceholders.defaultOf(value).orElse(value);
+        return SecretText.exposes(shown) && !shown.isBlank() && !INDIRECT.matcher(shown).find();
     }
 
     /** Returns the last segment of a normalized name, which for an element is that of its list. */
