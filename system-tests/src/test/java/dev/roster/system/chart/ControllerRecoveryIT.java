@@ -141,7 +141,8 @@ class ControllerRecoveryIT {
 
     /** Deleting the application and the service account revokes their tokens. */
     private void renewTokens() throws IOException {
-        bed.roster().api().tell(ApiCall.delete("/namespaces/default/applications/kubernetes-controller"));
+        bed.roster().api().tell(ApiCall.delete("/namespaces/default/applications/kubernetes-controller")
+                .query("confirm", "kubernetes-controller"));
         Manifest account = bed.serviceAccount();
         bed.delete(account);
         bed.create(account);
