@@ -174,7 +174,7 @@ class ReleaseIT {
                 .contains("Tests run: 1, Failures: 0, Errors: 0");
 
         assertThat(empty.resolve("dev/roster/registry-server").resolve(VERSION).resolve("_remote.repositories"))
-                .content().contains("-exec.jar>roster=");
+                .content().containsPattern("-exec\\.jar>roster-\\p{XDigit}+=");
     }
 
     private String run(String command) throws Exception {
