@@ -30,6 +30,9 @@ class PastSecretsTest extends NamespaceTest {
             properties | db.pin=#;url=jdbc:x?password=#   | db.pin={secret}#
             properties | old.name=#                       | new.name={secret}#
             properties | db.pin=#                         | db.pin={secret}another-password
+            properties | pin=${PIN:#};copy=#              | pin={secret}${PIN:#}
+            properties | pin=${PIN:#};copy=#              | pin={secret}another-password
+            properties | old.name=#                       | pin={secret}${PIN:#}
             yaml       | db: {pin: &pin #};cache: *pin    | db: {pin: "{secret}#"}
             yaml       | pin: !!str #                     | pin: "{secret}#"
             yaml       | pin: &pin >-;  #;cache: [*pin]   | pin: "{secret}#"

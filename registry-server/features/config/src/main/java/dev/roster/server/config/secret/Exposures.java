@@ -1,5 +1,6 @@
 package dev.roster.server.config.secret;
 
+import dev.roster.internal.SecretPlaceholders;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
@@ -112,7 +113,7 @@ public final class Exposures {
             // A value that the previous version shows is either found above, or was left beside its secret on purpose.
             if (property.value().startsWith(SecretText.MARK) && (!previous.content().contains(value)
                     || !secretSlots(previous.format(), previous.content()).contains(slot))) {
-                marked.add(new Marked(slot.name(), value, Long.MAX_VALUE));
+                mark(slot.name(), value, Long.MAX_VALUE);
             }
         });
         if (SecretVault.isMarkedUp(format)) {
@@ -210,7 +211,7 @@ public final class Exposures {
             if (isNew.test(token)) {
                 vault.reveal(place, text.path(), token)
                         .ifPresent(value -> {
-                            marked.add(new Marked(identity(text.path()), value, version));
+                            mark(identity(text.path()), value, version);
                             tokens.put(List.of(text.path(), value), token);
                         });
             }
@@ -229,14 +230,21 @@ public final class Exposures {
             long since = secretSince.getOrDefault(slot.name(), 0L);
             // The property may stay plain for some profile.
             if (version < since && SecretText.exposes(property.value()) && !visible().containsKey(slot)) {
-                marked.add(new Marked(slot.name(), property.value(), since));
+                mark(slot.name(), property.value(), since);
             }
         });
     }
 
     private void noteMarkers(String text, long since) {
-        DocumentTexts.between(text, SecretText.MARK, SecretText.MARK_END).texts().forEach(value -> marked
-                .add(new Marked("", SecretVault.inner(value).substring(SecretText.MARK.length()), since)));
+        DocumentTexts.between(text, SecretText.MARK, SecretText.MARK_END).texts()
+                .forEach(value -> mark("", SecretVault.inner(value).substring(SecretText.MARK.length()), since));
+    }
+
+    /** The password in {@code ${NAME:password}} may also stand elsewhere without its placeholder. */
+    private void mark(String property, String value, long before) {
+        marked.add(new Marked(property, value, before));
+        SecretPlaceholders.defaultOf(value).filter(password -> !password.isBlank())
+                .ifPresent(password -> marked.add(new Marked(property, password, before)));
     }
 
     /** Returns the values that are secret now. */
