@@ -39,6 +39,7 @@ import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +53,7 @@ class CauseChangesTest {
     private static final ItemKey ITEM = new ItemKey(NamespaceName.DEFAULT, new ItemName("orders"));
     private static final ServiceKey ORDERS = new ServiceKey(NamespaceName.DEFAULT, new ServiceName("orders"));
 
+    private final List<ServiceKey> services = new ArrayList<>(List.of(ORDERS));
     private final LocalStore local = new LocalStore();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final MemorySecretStore remote = new MemorySecretStore(local);
@@ -151,6 +153,17 @@ class CauseChangesTest {
     }
 
     @Test
+    void servicesThatFailWithOneRestoreAreOneIncident() {
+        services.add(new ServiceKey(NamespaceName.DEFAULT, new ServiceName("billing")));
+        serve(20, 2, 0);
+        markRestore();
+        serve(5, 1, 9);
+
+        assertThat(diagnoses()).hasSize(2).extracting(one -> one.cause().identity())
+                .containsOnly(diagnosis().cause().identity());
+    }
+
+    @Test
     void aRotationIsNamedInsteadOfTheVersionBeforeIt() {
         remote.bind(local, vault, NamespaceName.DEFAULT, null, "*", "db");
         remote.rotate(local, vault, "db", "first");
@@ -184,8 +197,10 @@ class CauseChangesTest {
     private void serve(int seconds, Map<String, Long> versions, int errors) {
         for (int second = 0; second < seconds; second++) {
             local.pass(Duration.ofSeconds(1));
-            served.report(ADMIN, ORDERS, new RequestReportRequest("one", null, null, versions,
-                    List.of(ITEM.toString()), Duration.ofSeconds(1), errors, 0, 0, 0, List.of(9)));
+            for (ServiceKey service : services) {
+                served.report(ADMIN, service, new RequestReportRequest("one", null, null, versions,
+                        List.of(ITEM.toString()), Duration.ofSeconds(1), errors, 0, 0, 0, List.of(9)));
+            }
             requests.send();
         }
     }
@@ -195,8 +210,11 @@ class CauseChangesTest {
     }
 
     private Diagnosis diagnosis() {
+        return diagnoses().getFirst();
+    }
+
+    private List<Diagnosis> diagnoses() {
         return new Causes(local.store, requests, new DeliveryReports(local.store, "a", local.clock, meters),
-                new InstanceHistory(local.store, local.clock), new LostConnections(local.clock), local.clock).all()
-                .getFirst();
+                new InstanceHistory(local.store, local.clock), new LostConnections(local.clock), local.clock).all();
     }
 }
