@@ -4,6 +4,7 @@ import dev.openfeature.sdk.Client;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -94,6 +95,7 @@ public class Link {
         private final Client flags;
         private final WebClient client;
         private final String faultOfStart;
+        private final AtomicInteger requests = new AtomicInteger();
         private volatile String faultOfCode;
 
         Work(Settings settings, Client flags, @LoadBalanced WebClient.Builder builder,
@@ -114,6 +116,7 @@ public class Link {
         ResponseEntity<String> work() throws InterruptedException {
             String fault = fault();
             if (fault.equals("all") || fault.equals("sick")
+                    || (fault.equals("alternate") && requests.incrementAndGet() % 2 == 0)
                     || (fault.equals("third") && ThreadLocalRandom.current().nextInt(3) == 0)
                     || (fault.equals("half") && ThreadLocalRandom.current().nextBoolean())) {
                 return ResponseEntity.internalServerError().build();
